@@ -399,6 +399,18 @@ async function reason() {
 /** The newest CSS features that the styles need. They decide the versions in tools/site/browsers.json. */
 const REQUIRED_CSS = ["selector(:has(a))", "(grid-template-columns: subgrid)", "(height: 1lh)", "(zoom: 2)"];
 
+/** In the article, the chunks arrive before the program (www/learn/preload.js), so their style sheet would be a round of its own. */
+function preloadChunkStyles() {
+  try {
+    if (!parent.raftglassChunks) return;
+  } catch {
+    // The parent page has another origin.
+    return;
+  }
+  // Without `./`, src/page/common/dom/style_sheet.rs would mistake this link for its own.
+  document.head.append(element("link", { rel: "preload", as: "style", href: `./${raftglassUrl("later.css")}` }));
+}
+
 async function load({ css, js, wasm }) {
   if (typeof WebAssembly !== "object") throw new Failure("noWasm", "WebAssembly is not defined");
   const unsupported = REQUIRED_CSS.filter((feature) => !CSS.supports(feature));
@@ -408,6 +420,7 @@ async function load({ css, js, wasm }) {
   // Compiling would delay the still picture. The files are on their way meanwhile: index.html preloads them.
   if (still?.isConnected) await painted();
   if (!isStyled()) throw new Failure("missing", css);
+  preloadChunkStyles();
   const [glue, response] = await Promise.all([
     globalThis.raftglassProgram ?? importGlue(new URL(js, document.baseURI).href),
     fetchProgram(new URL(wasm, document.baseURI).href),

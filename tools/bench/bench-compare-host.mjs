@@ -11,8 +11,8 @@ import { brotliCompressSync } from "node:zlib";
 import { TYPES } from "../../tests/page/harness/server.mjs";
 
 const CACHE = join(process.env.CARGO_TARGET_DIR ?? fileURLToPath(new URL("../../target", import.meta.url)), "bench-brotli");
-/** Folders of a built site that the web app does not load. */
-const UNUSED = /^(api|examples|learn)\//;
+/** Folders of a built site that neither the web app nor the article loads. */
+const UNUSED = /^(api|examples|learn(?!\/raft\/))\//;
 
 /** @typedef {Awaited<ReturnType<typeof startHost>>} Host */
 

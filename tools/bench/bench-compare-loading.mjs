@@ -54,15 +54,16 @@ export async function lessonBytes(page, host) {
 
 /**
  * Runs in each document: sets a performance mark in the top document when the awaited content is there.
- * @param {"cluster" | "lesson"} what
+ * @param {"cluster" | "lesson" | "button"} what
  */
 function markStart(what) {
+  const selectors = { lesson: ".lesson-card", button: ".verbs button" };
   /** @type {string | null | undefined} */
   let firstTime;
   const observer = new MutationObserver(() => {
     const time = document.querySelector("[data-time-us]")?.getAttribute("data-time-us");
     firstTime ??= time;
-    if (what === "lesson" ? !document.querySelector(".lesson-card") : time === firstTime) return;
+    if (what === "cluster" ? time === firstTime : !document.querySelector(selectors[what])) return;
     observer.disconnect();
     top?.performance.mark("started");
   });
@@ -70,10 +71,10 @@ function markStart(what) {
 }
 
 /**
- * Returns the seconds until the cluster moves or a figure shows a lesson's first step, on a slow network and CPU.
+ * Returns the seconds until the cluster moves or a figure shows a lesson's first step or a button, on a slow network and CPU.
  * @param {Page} page
  * @param {string} url
- * @param {"cluster" | "lesson"} what
+ * @param {"cluster" | "lesson" | "button"} what
  */
 export async function startTime(page, url, what) {
   await page.addInitScript(markStart, what);
@@ -84,4 +85,20 @@ export async function startTime(page, url, what) {
   await page.goto(what === "lesson" ? `${url}lesson.html` : url);
   const time = await page.waitForFunction(() => performance.getEntriesByName("started")[0]?.startTime, null, { polling: 250 });
   return (await time.jsonValue()) / 1000;
+}
+
+/**
+ * Returns the seconds until the article shows its text and its first figure's buttons, and the number of requests until then.
+ * They are NaN for a release without that figure.
+ * @param {Page} page
+ * @param {Host} host
+ */
+export async function articleStart(page, { url, sent }, file = "index.html") {
+  const article = `${url}learn/raft/${file}`;
+  const html = await (await fetch(article)).text();
+  if (!html.includes('id="first-cluster"')) return { text: NaN, button: NaN, requests: NaN };
+  const earlier = sent.length;
+  const button = await startTime(page, article, "button");
+  const text = await page.evaluate(() => performance.getEntriesByName("first-contentful-paint")[0].startTime / 1000);
+  return { text, button, requests: sent.length - earlier };
 }

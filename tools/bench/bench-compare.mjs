@@ -2,7 +2,7 @@
 
 import { frameCost, idleFrames } from "./bench-compare-frames.mjs";
 import { startHost } from "./bench-compare-host.mjs";
-import { lessonBytes, screenBytes, startTime } from "./bench-compare-loading.mjs";
+import { articleStart, lessonBytes, screenBytes, startTime } from "./bench-compare-loading.mjs";
 import { launchChromium } from "../dev/chromium.mjs";
 import { BUDGETS } from "../site/budgets.mjs";
 import { median } from "./measure-load.mjs";
@@ -24,6 +24,8 @@ const TIMINGS = [
   async (page, { url }, seconds) => ({ nine: (await frameCost(page, url, { seconds, servers: 9 })).main }),
   async (page, { url }) => ({ moves: await startTime(page, url, "cluster") }),
   async (page, { url }) => ({ step: await startTime(page, url, "lesson") }),
+  (page, host) => articleStart(page, host),
+  async (page, host) => ({ chinese: (await articleStart(page, host, "zh.html")).button }),
 ];
 
 /** @type {Measurement[]} Taken once, for both sites at the same time. */
@@ -47,6 +49,10 @@ const ROWS = [
   { key: "lesson", title: "lesson in a figure, kB" },
   { key: "moves", title: "until the cluster moves, s", digits: 2 },
   { key: "step", title: "until a lesson's first step, s", digits: 2 },
+  { key: "text", title: "until the article's text, s", digits: 2 },
+  { key: "button", title: "until the article's first button, s", digits: 2 },
+  { key: "chinese", title: "until the article's first button in Chinese, s", digits: 2 },
+  { key: "requests", title: "requests until the article's first button" },
   { key: "paused", title: "frames per second, paused", max: BUDGETS.idleFrames },
   { key: "hidden", title: "frames per second, hidden (simulated)", max: BUDGETS.idleFrames },
   { key: "scrolled", title: "frames per second, scrolled away", max: BUDGETS.idleFrames },

@@ -4,6 +4,8 @@ import { parseArgs } from "node:util";
 import { Worker } from "node:worker_threads";
 import { CASES } from "./bench-cases.mjs";
 import { compare } from "./bench-compare.mjs";
+import { startHost } from "./bench-compare-host.mjs";
+import { articleStart } from "./bench-compare-loading.mjs";
 import { launchChromium } from "../dev/chromium.mjs";
 import { measure, prepareToMeasure } from "./measure.mjs";
 import { THROTTLED, measureLoad } from "./measure-load.mjs";
@@ -23,6 +25,7 @@ const HELP = `./dev bench page [--seconds N] [--only TEXT] [--url URL] [--json]
 
 const VIEWPORT = { width: 1280, height: 800 };
 const WRITE_RAFT = "Write Raft";
+const ARTICLE = "article";
 
 const COLUMNS = [
   ["frames/s", (row) => row.framesPerSecond.toFixed(1)],
@@ -56,6 +59,20 @@ function printTests(runs, json) {
     else console.log(`${WRITE_RAFT}, ${run.name}: ${seconds(run.elapsed)}${goal}, CPU ${seconds(run.processor)}`);
   }
   if (!json) console.log();
+}
+
+/**
+ * Measures one first visit to the article, on a slow network and CPU.
+ * @param {import("playwright-core").Browser} browser
+ * @param {boolean} json
+ */
+async function runArticle(browser, json) {
+  const page = await browser.newPage({ viewport: VIEWPORT });
+  const host = await startHost(DIST, {});
+  const { text, button, requests } = await articleStart(page, host).finally(host.close);
+  await page.close();
+  if (json) console.log(JSON.stringify({ case: ARTICLE, text, button, requests }));
+  else console.log(`${ARTICLE} on slow 4G: text after ${text.toFixed(2)} s, first button after ${button.toFixed(2)} s and ${requests} requests\n`);
 }
 
 function print(name, row, json) {
@@ -112,8 +129,10 @@ async function run({ seconds, only, url, json }) {
       ? [{ name: "the page at --url", address: url }, { name: "the same, a core busy", address: url, busy: true }]
       : CASES.filter(({ name }) => name.includes(only)).map((one) => ({ ...one, address: new URL(one.query, server.url).href }));
     const withTests = !url && WRITE_RAFT.includes(only);
-    if (cases.length === 0 && !withTests) throw new Error(`no case has "${only}" in its name`);
+    const withArticle = !url && ARTICLE.includes(only);
+    if (cases.length === 0 && !withTests && !withArticle) throw new Error(`no case has "${only}" in its name`);
     if (!only) printLoad(await measureLoad(browser, url ?? server.url, VIEWPORT), json);
+    if (withArticle) await runArticle(browser, json);
     if (withTests) printTests(await measureTests(browser, server.url, VIEWPORT), json);
     if (!json && cases.length > 0) printHead();
     for (const one of cases) print(one.name, await runCase(browser, one, seconds), json);

@@ -80,7 +80,7 @@ const sheet = await style();
 await fs.writeFile(join(folder, "learn.css"), sheet);
 
 const pages = [indexPage(content, url), ...content.sections.flatMap((section) => section.pages.map((_, place) => pageOf(content, section, place, url)))];
-pages.push(...articlePages(content, url, pages[0].picture));
+pages.push(...articlePages(content, url, pages[0].picture, site));
 for (const { path, html } of pages) {
   const file = join(site, path);
   await fs.mkdir(dirname(file), { recursive: true });

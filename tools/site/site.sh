@@ -72,7 +72,7 @@ report_missing_packages() {
 join_sheets
 cp -R www/embedding www/questions www/lessons www/challenges www/traces www/single_file "$site/"
 rm "$site/single_file/"{page.html,loader.js}
-mkdir -p "$site/learn" && cp -R www/learn/raft "$site/learn/" && cp www/icon.svg "$site/learn/raft/"
+mkdir -p "$site/learn" && cp -R www/learn/raft "$site/learn/" && cp www/icon.svg www/learn/preload.js "$site/learn/raft/"
 cp LICENSE-* "$site/"
 place_examples
 remove_stray_files

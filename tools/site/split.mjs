@@ -32,9 +32,16 @@ function number(program, glue) {
   return { program: Buffer.concat([program.subarray(0, sizeAt), ...resized, program.subarray(end)]), glue };
 }
 
-/** The split files are compiled while they arrive, whatever type a host gives them, as the program is. */
+/**
+ * The split files are compiled while they arrive, whatever type a host gives them, as the program is. A figure of the article
+ * uses the modules of www/learn/preload.js instead. Reading them throws if the parent page has another origin.
+ */
 function fetchAnyType(link) {
   const compile = `async function compile(url) {
+    try {
+      const preloaded = await parent.raftglassChunks?.get(url.href);
+      if (preloaded) return preloaded;
+    } catch {}
     const { body } = await fetch(url);
     return WebAssembly.compileStreaming(new Response(body, { headers: { "content-type": "application/wasm" } }));
   }`;
