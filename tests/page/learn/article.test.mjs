@@ -40,7 +40,7 @@ function downloadSize(name) {
 /** Presses a playable figure's first button by keyboard. */
 async function read(figure) {
   const frame = await visit(figure);
-  if (await figure.locator("[src*='/']").count() > 0) {
+  if (await figure.locator("raft-glass[src*='/']").count() > 0) {
     const sentence = frame.locator(".outcome");
     await advanceUntil(sentence.filter({ hasText: /\S/ }));
     const before = await sentence.innerText();
