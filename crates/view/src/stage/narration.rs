@@ -5,16 +5,12 @@ mod beat;
 pub(crate) mod conclusion;
 mod condition;
 mod disks;
-#[cfg(test)]
-pub(super) mod oracle;
 mod restart;
 pub(super) mod retained;
 mod statement;
 mod status;
 mod story;
 mod stuck;
-#[cfg(test)]
-mod tests;
 mod topic;
 mod urgency;
 
@@ -373,3 +369,24 @@ impl RecentEvents {
         world.notable().rev().take(RecentEvents::LINES)
     }
 }
+
+#[cfg(test)]
+mod client_tests;
+#[cfg(test)]
+mod disk_tests;
+#[cfg(test)]
+mod oracle;
+#[cfg(test)]
+pub(super) mod playing;
+#[cfg(test)]
+mod restart_tests;
+#[cfg(test)]
+mod sequence_tests;
+#[cfg(test)]
+mod shown_values;
+#[cfg(test)]
+mod story_tests;
+#[cfg(test)]
+mod tests;
+#[cfg(test)]
+mod truth_tests;

@@ -182,20 +182,4 @@ pub(crate) fn is_decisive(world: &World, flight: &InFlight) -> bool {
 }
 
 #[cfg(test)]
-mod client_tests;
-#[cfg(test)]
-mod disk_tests;
-#[cfg(test)]
-mod playing;
-#[cfg(test)]
-mod restart_tests;
-#[cfg(test)]
-mod sequence_tests;
-#[cfg(test)]
-mod shown_values;
-#[cfg(test)]
-mod story_tests;
-#[cfg(test)]
 mod tests;
-#[cfg(test)]
-mod truth_tests;

@@ -1,6 +1,6 @@
-use super::playing::{Playing, reading_ms};
 use super::*;
 use crate::common::views;
+use crate::stage::narration::playing::{Playing, assert_sentences, reading_ms};
 use crate::stage::quick_actions::QuickActions;
 use crate::stage::reason::tests::{DIVERGED, world};
 
@@ -78,13 +78,6 @@ fn the_pace_does_not_change_the_run() {
     playing.until(|world| world.now() >= Micros::from_millis(2_200));
     at_once.advance_to(playing.world.now());
     assert_eq!(playing.world.digest(), at_once.digest());
-}
-
-#[track_caller]
-pub(super) fn assert_sentences(told: &[String], expected: &[&str]) {
-    let fits =
-        told.len() == expected.len() && told.iter().zip(expected).all(|(told, part)| told.contains(part));
-    assert!(fits, "{told:#?}");
 }
 
 #[test]

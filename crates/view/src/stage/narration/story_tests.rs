@@ -1,8 +1,8 @@
 //! Each story that the bar can start says its point, ends, and does so in time.
 
+use super::oracle::parse;
 use super::playing::{FRAME_MS, Playing, reading_ms, side, working_leader};
 use super::shown_values::ShownValues;
-use crate::stage::narration::oracle::parse;
 use crate::stage::quick_actions::{QuickActions, next_client, next_command};
 use crate::stage::reason::tests::world;
 use raftglass_sim::{Action, Micros, Setup, World};

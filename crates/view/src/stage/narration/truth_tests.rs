@@ -1,10 +1,10 @@
 //! Reads the sentence and the labels of each frame as a user would, and compares them with the cluster. It uses only
 //! their words, and the state of the simulator.
 
+use super::oracle::{self, id, parse, raft};
 use super::playing::{Playing, disk_edits, side, working_leader};
 use super::shown_values::ShownValues;
 use crate::stage::disk_notice::DiskNotice;
-use crate::stage::narration::oracle::{self, id, parse, raft};
 use crate::stage::quick_actions::{next_client, next_command};
 use crate::stage::service::{Parts, ServiceView, ValueState};
 use raftglass_node::store::{self, Storage};

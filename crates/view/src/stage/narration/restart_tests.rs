@@ -1,7 +1,6 @@
 //! The beats of a restart, at the automatic pace.
 
-use super::playing::Playing;
-use super::tests::assert_sentences;
+use super::playing::{Playing, assert_sentences};
 use crate::stage::reason::tests::world;
 use crate::stage::service::{LostWrite, Parts, ServiceView};
 use raftglass_node::kv::ClientId;

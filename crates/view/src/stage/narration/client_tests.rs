@@ -1,7 +1,6 @@
 //! How long a client waits after a fault, and what is told meanwhile.
 
-use super::playing::{Playing, side, working_leader};
-use super::tests::assert_sentences;
+use super::playing::{Playing, assert_sentences, side, working_leader};
 use crate::stage::reason::tests::world;
 use raftglass_node::kv::ClientId;
 use raftglass_sim::{Action, Generator, Journey, JourneyEnd, World};

@@ -1,9 +1,9 @@
 //! Plays every sequence of up to three of the bar's actions, and checks each frame against the oracle.
 
+use super::oracle::{self, parse, running};
 use super::playing::Playing;
 use super::truth_tests::Witness;
 use crate::common::views::{self, LogView};
-use crate::stage::narration::oracle::{self, parse, running};
 use raftglass_raft::Index;
 use raftglass_sim::{Action, Micros, World};
 use raftglass_test_support::seeds;

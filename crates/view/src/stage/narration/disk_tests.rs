@@ -1,8 +1,7 @@
 //! The stories and marks of experiments with disks.
 
-use super::playing::{Playing, disk_edits};
+use super::playing::{Playing, assert_sentences, disk_edits};
 use super::restart_tests::stored;
-use super::tests::assert_sentences;
 use crate::common::views::{LogView, on_the_ring};
 use crate::stage::actions::{self, Subject};
 use crate::stage::disk_notice::DiskNotice;

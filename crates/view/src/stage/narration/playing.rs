@@ -1,10 +1,10 @@
 //! A cluster that plays frame by frame, for tests.
 
-use super::AutomaticPace;
+use super::{Narrator, Status};
 use crate::common::views::{self, ServerView};
 use crate::stage::actions::{self, Effect, Group, Offer, Subject};
 use crate::stage::disk_contents::DiskContents;
-use crate::stage::narration::{Narrator, Status};
+use crate::stage::pace::AutomaticPace;
 use crate::stage::quick_actions::{next_client, next_command};
 use raftglass_raft::{Raft, Role, ServerId};
 use raftglass_sim::{Action, Generator, Micros, Setup, World};
@@ -177,4 +177,11 @@ impl Playing {
         let (server, _) = views::newest_leader(&self.world).expect("a leader");
         self.act(Action::Crash { server });
     }
+}
+
+#[track_caller]
+pub fn assert_sentences(told: &[String], expected: &[&str]) {
+    let fits =
+        told.len() == expected.len() && told.iter().zip(expected).all(|(told, part)| told.contains(part));
+    assert!(fits, "{told:#?}");
 }

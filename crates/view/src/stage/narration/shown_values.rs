@@ -1,7 +1,7 @@
 //! The values that the servers' circles have shown, for tests.
 
+use super::BeatView;
 use super::playing::Playing;
-use crate::stage::narration::BeatView;
 use crate::stage::service::{Parts, ServiceView, ValueState};
 use raftglass_raft::ServerId;
 use std::collections::BTreeMap;
