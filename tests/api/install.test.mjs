@@ -60,6 +60,14 @@ test("the tarball holds what the package needs and nothing else", async () => {
   assert.ok(packed.size < 3.76e6, `${packed.size} bytes`);
 });
 
+test("the README has no relative links, which would be dead on npm and in node_modules", async () => {
+  const readme = await fs.readFile(join(PACKAGE, "README.md"), "utf8");
+  const links = [...readme.matchAll(/(?:\]\(|^\[.+\]: )([^)\s]+)/gm)].map(([, link]) => link);
+  assert.deepEqual(links.filter((link) => !/^(https:|#)/.test(link)), []);
+  assert.ok(links.includes("https://raft.github.io/"));
+  assert.ok(readme.includes("the script language (`docs/reference/script-language.md` in the repository)"));
+});
+
 test("the module that browsers load does not contain the CLI", async () => {
   const [api, cli] = await Promise.all(["raftglass_bg.wasm", "cli.br"].map((file) => fs.readFile(join(PACKAGE, file))));
   assert.deepEqual([api, brotliDecompressSync(cli)].map((module) => module.includes("clap_builder")), [false, true]);

@@ -7,7 +7,7 @@
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import * as fs from "node:fs/promises";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompressSync, constants } from "node:zlib";
 import { readManifest } from "./manifest.mjs";
@@ -19,6 +19,18 @@ const run = promisify(execFile);
 async function manifest() {
   const { files, scripts, ...manifest } = JSON.parse((await fs.readFile("package.json", "utf8")).replaceAll("dist/api/", ""));
   return `${JSON.stringify(manifest, null, 2)}\n`;
+}
+
+/**
+ * Returns the package's README: the manual's page about the API. The package lacks the rest of the repository, so each relative
+ * link becomes its text, followed by the file's path in the repository.
+ * @returns {Promise<string>}
+ */
+async function readme() {
+  const folder = "docs/reference";
+  const page = await fs.readFile(join(folder, "javascript-api.md"), "utf8");
+  const codeOrRelativeLink = /(`+).*?\1|\[([^\]]+)\]\((?!https?:)([^)#]+)[^)]*\)/gs;
+  return page.replace(codeOrRelativeLink, (match, ticks, text, path) => ticks ? match : `${text} (\`${posix.join(folder, path)}\` in the repository)`);
 }
 
 /** Writes the optimized module `name` and its JavaScript bindings. */
@@ -79,7 +91,7 @@ async function make(program, folder) {
   for (const file of ["index.js", "node.js", "cluster.js", "cli.js", "index.d.ts", "view.d.ts", "events.d.ts", "trace.d.ts"]) await fs.copyFile(join("www/api", file), join(folder, file));
   for (const file of ["LICENSE-MIT", "LICENSE-APACHE"]) await fs.copyFile(file, join(folder, file));
   await fs.cp("hook", join(folder, "hook"), { recursive: true });
-  await fs.copyFile("docs/reference/javascript-api.md", join(folder, "README.md"));
+  await fs.writeFile(join(folder, "README.md"), await readme());
   await fs.writeFile(join(folder, "package.json"), await manifest());
 }
 

@@ -1,5 +1,5 @@
-//! Tests that each Cargo package is self-contained, and that `cargo install --git` finds exactly one package
-//! with binaries.
+//! Tests that each Cargo package is self-contained and ready for crates.io and docs.rs, and that
+//! `cargo install --git` finds exactly one package with binaries.
 
 use crate::workspace_layout::{crates, files, root};
 use std::collections::BTreeSet;
@@ -61,6 +61,7 @@ fn root_package_is_small_and_self_contained() {
         "examples",
         "src",
         "tests",
+        "tools",
         "www",
     ];
     assert_eq!(top, BTreeSet::from(expected));
@@ -109,6 +110,36 @@ fn assert_self_contained(package: &Path, packed: &BTreeSet<PathBuf>) {
     }
 }
 
+/// crates.io resolves a relative link against the repository's URL, not against the packaged files.
+#[test]
+fn readmes_have_no_relative_links() {
+    for package in packages(&root().join("Cargo.toml")) {
+        let Some(readme) = package["readme"].as_str() else { continue };
+        let manifest = Path::new(package["manifest_path"].as_str().expect("a path"));
+        let text = fs::read_to_string(manifest.with_file_name(readme)).expect("the README exists");
+        for link in [between(&text, "](", ")"), between(&text, "]: ", "\n")].concat() {
+            assert!(link.starts_with("https://") || link.starts_with('#'), "{readme} links to {link}");
+        }
+    }
+}
+
+#[test]
+fn readme_quotes_the_tested_example() {
+    let programs = between(include_str!("../../../tools/release/crate-readme.md"), "```rust", "```");
+    assert_eq!(programs.len(), 1);
+    assert!(include_str!("../../../src/getting_started.md").contains(programs[0]));
+}
+
+#[test]
+fn docs_rs_shows_the_optional_features() {
+    let packages = packages(&root().join("Cargo.toml"));
+    for name in ["raftglass", "raftglass-node"] {
+        let package = packages.iter().find(|package| package["name"] == name).expect("the package exists");
+        let features = &package["metadata"]["docs"]["rs"]["features"];
+        assert_eq!(*features, serde_json::json!(["json", "tracing"]), "{name}");
+    }
+}
+
 /// `cargo install --git` searches the whole repository, and fails if two packages have binaries.
 #[test]
 fn only_root_package_has_binaries() {
@@ -117,7 +148,8 @@ fn only_root_package_has_binaries() {
     assert_eq!(installed, [root().join("Cargo.toml")]);
 }
 
-fn has_binaries(manifest: &Path) -> bool {
+/// Returns Cargo's metadata for each package in the workspace of `manifest`.
+fn packages(manifest: &Path) -> Vec<serde_json::Value> {
     let cargo = Command::new(env!("CARGO"))
         .args(["metadata", "--no-deps", "--offline", "--format-version=1", "--manifest-path"])
         .arg(manifest)
@@ -126,8 +158,12 @@ fn has_binaries(manifest: &Path) -> bool {
         .expect("cargo starts");
     assert!(cargo.status.success(), "{}: {}", manifest.display(), String::from_utf8_lossy(&cargo.stderr));
     let metadata: serde_json::Value = serde_json::from_slice(&cargo.stdout).expect("metadata is JSON");
-    let packages = metadata["packages"].as_array().into_iter().flatten();
-    packages.filter(|package| package["manifest_path"].as_str() == manifest.to_str()).any(|package| {
+    metadata["packages"].as_array().expect("a list of packages").clone()
+}
+
+fn has_binaries(manifest: &Path) -> bool {
+    let packages = packages(manifest);
+    packages.iter().filter(|package| package["manifest_path"].as_str() == manifest.to_str()).any(|package| {
         package["targets"].as_array().into_iter().flatten().any(|target| target["kind"][0] == "bin")
     })
 }
