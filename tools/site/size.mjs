@@ -4,7 +4,7 @@
 
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { brotliCompressSync, constants } from "node:zlib";
+import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 import { BUDGETS } from "./budgets.mjs";
 import { pathsOf } from "./manifest.mjs";
 import { withoutCustomSections } from "./wasm-opt.mjs";
@@ -43,6 +43,8 @@ function report(folder, isEstimate) {
   const total = (key) => counted.reduce((sum, size) => sum + size[key], 0);
   row(`${isEstimate ? "estimated sum" : "sum"} (budget ${BUDGET})`, { raw: total("raw"), brotli: total("brotli") });
   if (!isEstimate) {
+    const gzipped = counted.reduce((sum, { file }) => sum + gzipSync(readFileSync(join(folder, file))).length, 0);
+    row("sum with gzip, level 6", { raw: "", brotli: gzipped });
     row("fetched when it is needed", { raw: "", brotli: "" });
     for (const file of pathsOf(folder, "later", "write", "editor")) row(file, measure(file));
     const { size } = statSync(join(folder, "raftglass.html"));
