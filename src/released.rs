@@ -17,9 +17,10 @@ pub mod ui;
 /// The aliases are here because rustdoc ignores `#[doc(hidden)]` on another crate's `use`. Rustdoc gets the original
 /// module, with its documentation.
 macro_rules! reexport {
-    ($name:ident = $($path:ident)::+; aliases { $($new:ident as $old:ident),* $(,)? } $($submodule:item)*) => {
+    ($(#[$docs:meta])* $name:ident = $($path:ident)::+; aliases { $($new:ident as $old:ident),* $(,)? } $($submodule:item)*) => {
         #[cfg(all(doc, not(document_aliases)))]
         #[doc(inline)]
+        $(#[$docs])*
         pub use $($path)::+ as $name;
 
         #[cfg(any(not(doc), document_aliases))]
@@ -78,6 +79,8 @@ reexport! {
     }
 }
 reexport! {
+    // docs.rs hosts each crate separately, so these definitions override the crate's relative links to its sources.
+    #[cfg_attr(docsrs, doc = include_str!("docs_rs_links.md"))]
     raft = raftglass_raft;
     aliases { TimerReason as Why }
 }
@@ -98,6 +101,7 @@ reexport! {
 }
 #[cfg(feature = "sim")]
 reexport! {
+    #[cfg_attr(docsrs, doc = include_str!("docs_rs_links.md"))]
     sim = raftglass_sim;
     aliases {
         ClientMessageBody as Says, LegOutcome as Fate, MessageSummary as Trip, Notification as Happening,

@@ -157,6 +157,10 @@ fn files(cell: &str) -> Vec<PathBuf> {
         };
         let package =
             ["raft", "sim"].into_iter().find(defines).unwrap_or_else(|| panic!("[{name}.rs] is not defined"));
+        let on_docs_rs = format!(
+            "[{name}.rs]: https://docs.rs/raftglass-{package}/latest/src/raftglass_{package}/{name}.rs.html"
+        );
+        assert!(include_str!("../../src/docs_rs_links.md").contains(&on_docs_rs), "{on_docs_rs} is missing");
         root().join(format!("crates/{package}/src/{name}.rs"))
     };
     cell.split('[').filter_map(|link| link.split_once(".rs]")).map(|(name, _)| resolve(name)).collect()
