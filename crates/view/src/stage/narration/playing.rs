@@ -73,8 +73,7 @@ impl Playing {
     }
 
     pub fn of(world: World) -> Playing {
-        let mut narrator = Narrator::default();
-        narrator.paced = true;
+        let narrator = Narrator { paced: true, ..Narrator::default() };
         narrator.listen(0.0, true, &world, &|_| false);
         Playing {
             world,
