@@ -73,7 +73,7 @@ impl Playing {
     }
 
     pub fn of(world: World) -> Playing {
-        let narrator = Narrator { paced: true, ..Narrator::default() };
+        let mut narrator = Narrator { paced: true, ..Narrator::default() };
         narrator.listen(0.0, true, &world, &|_| false);
         Playing {
             world,
