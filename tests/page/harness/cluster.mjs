@@ -40,7 +40,7 @@ export function leaderOf(view) {
 
 /** Whether every server of a view runs and has committed up to `index`. */
 export function allCommitted(view, index) {
-  return view.servers.every((server) => server.role !== "stopped" && server.commitIndex >= index);
+  return view.servers.length > 0 && view.servers.every((server) => server.role !== "stopped" && server.commitIndex >= index);
 }
 
 /** A page's cluster. `frame` is the page, or the frame of it in which Raftglass runs. */
