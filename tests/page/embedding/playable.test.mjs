@@ -43,7 +43,7 @@ test("the keyboard reaches every goal, and the host gets the result", async (t) 
   await hasTicks(frame, 1);
   await press("Show me");
   await advanceUntil(frame.locator(".acting", { hasText: "Crash a follower" }));
-  assert.equal(await focusedName(frame), "Try it yourself");
+  await soon(() => focusedName(frame), "Try it yourself");
   await page.keyboard.press("Enter");
   await advanceUntil(button(frame, "Show me"));
   await hasTicks(frame, 1);
