@@ -33,6 +33,8 @@ function shell(t, folder, code, serves = false) {
     LC_ALL: "C",
     BROWSER: "true",
     CARGO_TARGET_DIR: join(TARGET, "doc-examples"),
+    // `./dev test` turns the progress bar on, even for `cargo run -q`.
+    CARGO_TERM_PROGRESS_WHEN: "never",
     REPOSITORY: ROOT,
   };
   const child = spawn("bash", ["-e", "-o", "pipefail", "-c", `exec 2>&1\n${code}`], {
