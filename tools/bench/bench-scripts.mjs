@@ -31,7 +31,7 @@ const KINDS = {
   "`expect`": (count) => `elect S1\n${lines(count, () => "expect S1 leader")}`,
   "`cut` and `heal`": (count) => `elect S1\n${lines(count / 2, () => "cut S1 S2\nheal S1 S2")}`,
   "notes and comments": (count) => lines(count / 2, (number) => `> Look at ${number}.\n// Why: see above.`),
-  "a record, with places": (count) => lines(count, (number) => `@${number} #0 ${number % 2 ? "heal" : "cut"} S1 S2`),
+  "a record, with times and event counts": (count) => lines(count, (number) => `@${number} #0 ${number % 2 ? "heal" : "cut"} S1 S2`),
 };
 
 /**
