@@ -83,7 +83,7 @@ test("a hint invites the first reload, whose beats end with the value", async (t
     beats.push(`${marks.join("")} ${await sentence(page)}`);
     assert.ok((await counts(page)).words <= 130);
   }
-  assert.match([...new Set(beats)].join("\n"), /^500 Power cut.*\n010 The servers restart.*\n000 x has to wait.*\n001 S\d now knows.*\n000 x is 4 again on S1, S2, S3, S4 and S5.*$/);
+  assert.match([...new Set(beats)].join("\n"), /^500 Power cut.*\n010 The servers restart.*\n000 x stays unknown.*\n001 S\d now knows.*\n000 x is 4 again on S1, S2, S3, S4 and S5.*$/);
   assert.equal(await hint(page).count(), 0);
 });
 

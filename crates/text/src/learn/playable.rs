@@ -198,14 +198,15 @@ impl Outcome {
             Outcome::Sends { server, command } => {
                 t!("{server} sends {command} to the others.", server, command)
             }
-            Outcome::Committed { command } => {
+            Outcome::Committed { command } if shows(Concept::Logs) => {
                 t!("A majority has confirmed {command}, so it is committed.", command)
             }
-            Outcome::Saved { server, command } => t!(
-                "Most servers have saved {command}, so {server} will tell them to show it.",
-                command,
-                server
-            ),
+            Outcome::Committed { command } => {
+                t!("Most servers have confirmed {command}, so the write is done.", command)
+            }
+            Outcome::Saved { server, command } => {
+                t!("Most servers have saved {command}, so {server} will spread the news.", command, server)
+            }
             Outcome::Discarded { command } => {
                 t!("{command} was never committed, and is now discarded.", command)
             }

@@ -220,7 +220,7 @@ impl Statement {
             Statement::DiskChanged { server, state } => state.sentence(*server),
             Statement::NoDisk { server } => t!("{server} refuses to start: its disk is missing.", server),
             Statement::AwaitsLeader { key } => {
-                t!("{key} has to wait for a new leader, whose first commit covers all earlier entries.", key)
+                t!("{key} stays unknown until a new leader confirms which entries are committed.", key)
             }
             Statement::Replays { server, key } => {
                 t!("{server} now knows what is committed, and replays its log to rebuild {key}.", server, key)

@@ -7,6 +7,7 @@ use crate::oracle::id;
 use raftglass_raft::Index;
 use raftglass_sim::Action;
 use raftglass_view::learn::message::TaskMsg;
+use raftglass_view::stage::reason::Operands;
 
 fn open(folder: &str, name: &str) -> Tab {
     let case = Case { file: format!("{folder}/{name}.raft"), route: Route::Linked, query: "embed" };
@@ -41,6 +42,10 @@ fn the_repair_is_told_when_it_happens_and_for_long_enough() {
                 sentence.contains("replaces") || sentence.contains("discarded"),
                 "{sentence}"
             );
+            if let Some(reason) = &tab.learning.scene().unwrap().reason {
+                let has_cross = matches!(reason.operands, Operands::Match { deleted: Some(_), .. });
+                assert!(!has_cross, "the new entry is crossed out");
+            }
         });
         let story = ["S1 steps down", "S1 replaces its entry 2, from term 1,", "x=2 was never committed"];
         assert_eq!(sentences.len(), 1 + story.len(), "{sentences:?}");
@@ -56,7 +61,11 @@ fn the_first_figure_explains_why_the_followers_still_show_the_old_word() {
     tab.act(Action::Propose { server: id(1), command: "set x zebra".into() });
     let sentences = watch(tab, |tab| {
         let has_old_word = view(tab).description.iter().any(|line| line.contains("hello"));
-        assert_eq!(has_old_word, !view(tab).sentence.sentence.contains("committed"));
+        assert_eq!(has_old_word, !view(tab).sentence.sentence.contains("is done"));
     });
-    assert_eq!(sentences[1].0, "Most servers have saved x=zebra, so S1 will tell them to show it.");
+    assert_eq!(sentences[1].0, "Most servers have saved x=zebra, so S1 will spread the news.");
+    // The article has not introduced these words yet.
+    assert!(
+        sentences.iter().all(|(sentence, _)| !sentence.contains("commit") && !sentence.contains("majority"))
+    );
 }

@@ -153,11 +153,11 @@ impl Claim<'_> {
                 self.any_write(value, is_stuck)
                     && (reached, all) == (answering(world, id(server)) as u64, world.members().len() as u64)
             }
-            [value] if self.has("so it is committed") => {
+            [value] if self.has("so it is committed") || self.has("so the write is done") => {
                 let is_broken = !world.violations().is_empty();
                 self.any_write(value, |write| is_broken || world.committed(write.entry).is_some())
             }
-            [value, server] if self.has("will tell them to show it") => {
+            [value, server] if self.has("will spread the news") => {
                 let is_broken = !world.violations().is_empty();
                 let is_saved = |write: &Request| is_broken || world.committed(write.entry).is_some();
                 self.any_write(value, is_saved) && self.accepted_leader() == Some(server)

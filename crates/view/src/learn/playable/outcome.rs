@@ -5,7 +5,7 @@ use super::events::{Events, decided};
 use crate::learn::challenge::latest_damage;
 use crate::stage::narration::conclusion;
 use crate::stage::quick_actions::user_journeys;
-use crate::stage::reason::Reason;
+use crate::stage::reason::{Check, Operands, Reason};
 use crate::stage::service::{Clients, LostWrite};
 use raftglass_raft::{Decision, Payload, ServerId, Term};
 use raftglass_script::script::Concept;
@@ -197,7 +197,7 @@ impl Commentary {
             if let Some(reason) =
                 notifications.into_iter().flatten().find_map(|decision| Reason::of(decision, world))
             {
-                return Some(reason);
+                return Some(without_deletion(reason));
             }
         }
         let latest = world.requests().last()?;
@@ -345,6 +345,16 @@ impl Commentary {
         let is_behind = world.server(candidate)?.log().last() < world.server(voter)?.log().last();
         is_behind.then(|| self.tell(Outcome::Refused { voter, candidate }))
     }
+}
+
+/// Removes the cross for a repair's deleted entries. Below their replacements, it looks as if those were rejected.
+fn without_deletion(mut reason: Reason) -> Reason {
+    if reason.check == Check::Made
+        && let Operands::Match { deleted, .. } = &mut reason.operands
+    {
+        *deleted = None;
+    }
+    reason
 }
 
 fn short_command(request: &Request) -> String {
