@@ -49,7 +49,7 @@ test("a cleared storage", async (t) => {
         document.getElementById("typed").value = word;
         document.getElementById("word").requestSubmit();
       }, word);
-      await page.until(() => document.querySelector("#word output").value.startsWith("A copy is stored"));
+      await page.until(() => document.querySelector("#word output").value.startsWith("Your word is stored"));
       await shows(word);
     };
     await page.goto(`${server.url}learn/raft/index.html`);

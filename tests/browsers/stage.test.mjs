@@ -87,7 +87,7 @@ test("the stage", async (t) => {
     await page.click("#typed");
     await page.press("plum");
     await page.press("enter");
-    await shows("#word output", "A copy is stored");
+    await shows("#word output", "Your word is stored");
     await page.reload();
     await page.until(() => {
       const figure = document.getElementById("your-word");

@@ -20,7 +20,7 @@ const MAX_BYTES = BUDGETS.articleKb * 1_000;
 const MAX_WORDS = 1_500;
 
 const goalsOf = (script) => readFileSync(DIST + FOLDER + script, "utf8").match(/(?<=^goal ").*(?=" when)/gm) ?? [];
-const STORED = "A copy is stored for the power cut near the end.";
+const STORED = "Your word is stored for an experiment further down.";
 
 const sizes = new Map();
 

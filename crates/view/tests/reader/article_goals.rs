@@ -21,7 +21,7 @@ const STALE_FIRST: &str = "First nominate the server that lacks x=2. Will S2 vot
 const PASS_ON: &str = "Elect S2, and watch it share x=2.";
 const STUCK_WITH_TWO_LEADERS: &str = "Get two leaders, and a write that is stuck.";
 const COMMIT_WITH_TWO_LEADERS: &str = "Commit a write while there are two leaders.";
-const BACK_TO_ONE: &str = "With a write stuck, go back to one leader.";
+const BACK_TO_ONE: &str = "With a write stuck, go back to one leader. Try healing.";
 const LOSE: &str = "Lose a write that was confirmed.";
 
 /// Judges the words of the goals from the cluster's states. It uses no condition of the script language.
@@ -180,7 +180,7 @@ fn each_goal_ticks_exactly_when_its_words_are_fulfilled() {
 fn a_loose_condition_and_a_fixed_order_are_noticed() {
     let source = include_str!("../../../../www/learn/raft/figures/partition.raft");
     for (right, wrong, symptom) in [
-        ("leaders >= 2 and write blocked then leaders 1", "leaders 1 then all applied >= 2", "one leader.”"),
+        ("leaders >= 2 and write blocked then leaders 1", "leaders 1 then all applied >= 2", "Try healing.”"),
         ("any-order\n", "", "is false"),
     ] {
         let figure = Challenge::of(&Script::parse(&source.replace(right, wrong)).unwrap()).unwrap();
