@@ -14,6 +14,8 @@ mod harness;
 mod lab;
 mod picture;
 mod protected_inputs;
+#[path = "../released/cli.rs"]
+mod released;
 mod script_files;
 mod script_messages;
 mod skeletons;

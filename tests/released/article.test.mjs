@@ -1,18 +1,27 @@
-// The scripts and anchors of the article in 0.6.0 and 0.7.0, which other pages may embed or link to.
+// The scripts and anchors of the article in 0.6.0 to 0.8.0, which other pages may embed or link to.
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { DIST } from "../page/harness/server.mjs";
-import { text } from "./harness/outcome.mjs";
+import { cases, text } from "./harness/outcome.mjs";
 
 const ANCHORS = "word typed one-server majority election who-may-win partition repair disk your-word reload pause limits lost-majority fsync".split(" ")
-  .concat("first-cluster", "questions", "playground");
+  .concat("first-cluster", "questions", "playground", "overlap", "two-majorities");
 
 test("the article's released scripts keep their URLs and contents", async () => {
   for (const [path, hash] of Object.entries(JSON.parse(await text("article_scripts.json")))) {
     assert.equal(createHash("sha256").update(readFileSync(DIST + path)).digest("hex"), hash, path);
+  }
+});
+
+// Their wording may be corrected, so `figures.rs` runs the released copies.
+test("the scripts in figures/ keep their URLs", async () => {
+  for (const language of ["", "zh/"]) {
+    const files = await cases(`figures/article/${language}`, /\.raft$/);
+    assert.equal(files.length, 4);
+    assert.deepEqual(files.map((file) => `learn/raft/figures/${language}${file}`).filter((path) => !existsSync(DIST + path)), []);
   }
 });
 

@@ -1,4 +1,4 @@
-//! The playable figures of release 0.7.0, with the runs of their solutions and the result codes of readers.
+//! The playable figures of releases 0.7.0 and 0.8.0, with the runs of their solutions and the result codes of readers.
 
 use raftglass::run::student_result::check;
 use raftglass::script::{Script, run};
@@ -10,10 +10,11 @@ fn load(path: &str) -> Script {
     Script::parse(&text).unwrap()
 }
 
+/// `run` also fails if a solution misses a goal.
 #[test]
 fn solutions_keep_their_digests() {
     let lines = include_str!("figures/digests.tsv").lines();
-    assert_eq!(lines.clone().count(), 17);
+    assert_eq!(lines.clone().count(), 26);
     for line in lines {
         let (path, digest) = line.split_once('\t').unwrap();
         assert_eq!(run(&load(path)).unwrap().digest().to_string(), digest, "{path}");
@@ -23,7 +24,7 @@ fn solutions_keep_their_digests() {
 #[test]
 fn result_codes_keep_their_scores() {
     let lines = include_str!("figures/results.tsv").lines();
-    assert_eq!(lines.clone().count(), 33);
+    assert_eq!(lines.clone().count(), 46);
     for line in lines {
         let [path, score, code] = line.split('\t').collect::<Vec<_>>()[..] else { panic!("{line}") };
         assert_eq!(format!("{:?}", check(&load(path), code).unwrap()), score, "{line}");

@@ -13,6 +13,7 @@
 
 mod figures;
 mod file_disk;
+mod max_queue_time;
 mod service;
 
 /// Asserts at compile time that a value has type `T`.

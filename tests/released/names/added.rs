@@ -72,3 +72,21 @@ fn chapter_quizzes(question: &raftglass::practice::Question, applied: &raftglass
 mod failure_details { use raftglass::trace::{EventDetails, FailureMessage, LabReport, SnapshotFault}; }
 mod lab_harm { use raftglass::lab::{Harm, Milestone, MilestoneKind, TurningPoint}; }
 fn ambiguities(test: trace::Test) -> trace::Ambiguity { let _ = (trace::Test::compares_clocks, raftglass::lab::schedules::Recorded::<()>::assess_replay); test.ambiguity }
+
+fn max_queue_time(config: handle::Config, settings: node::tcp::Settings) {
+    is::<[Option<std::time::Duration>; 2]>([config.max_queue_time, settings.max_queue_time]);
+}
+
+fn goals_in_any_order() {
+    is::<script::Line>(script::Line::AnyOrder);
+    is::<fn(&script::Challenge) -> bool>(script::Challenge::is_any_order);
+    is::<fn(&script::Attempt) -> Vec<bool>>(script::Attempt::ticks);
+    is::<fn(&script::ScriptPlayer) -> Vec<bool>>(script::ScriptPlayer::ticks);
+    use raftglass::script::Cause::{GoalBeforeFirstPress, GoalBeforePrevious, NoSolution, SolutionEndsEarly};
+}
+
+fn ambiguous_traces(ambiguity: trace::Ambiguity, judgement: trace::Judgement) {
+    is::<[Option<usize>; 2]>([ambiguity.inferred_start, ambiguity.possible_start]);
+    is::<Option<trace::SkipReason>>(judgement.doubt_reason);
+    use raftglass::trace::SkipReason::{ClockStep, EqualTimes, InferredStart, PossibleSnapshot, PossibleStart, SeveralClocks, TimeUnit};
+}

@@ -67,8 +67,8 @@ all_have! { [Send + Sync + Unpin + UnwindSafe + RefUnwindSafe]
         Source<'static>, Span, State, StopReason, Violation, Weight, WhyGaveUp, WhyLost, WhyUnknown, World }
     sim::chaos { Chaos, Dose, Fault, FaultInjector }
     store { Change, Checksum, Corruption, Expected, FileStore, FoundContent, KeyValues, LogFile, OsDirectory, Repair, StorageError }
-    trace { Call, Condition, Event, EventKind, Fault, FaultPlace, File, Hang, Judgement, Misplaced, Note, Notes, OldVote, Outcome,
-        Pace, Reply, Request, ServerState, Source, Test, Trace, Unread, Unreadable, Verdict, Waiting }
+    trace { Ambiguity, Call, Condition, Event, EventKind, Fault, FaultPlace, File, Hang, Judgement, Misplaced, Note, Notes, OldVote,
+        Outcome, Pace, Reply, Request, ServerState, Source, Test, Trace, Unread, Unreadable, Verdict, Waiting }
     typed { NotText }
     wire { Expected, FoundBytes, WireError }
 }
