@@ -1,4 +1,4 @@
-//! The integration tests of this crate, combined into one binary to reduce link time.
+//! The integration tests of raftglass-node, combined into one binary to reduce link time.
 
 #![cfg(not(target_arch = "wasm32"))]
 

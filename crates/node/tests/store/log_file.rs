@@ -374,8 +374,8 @@ fn blank_or_edited_marker_is_rewritten() {
 /// Version 1, written by an earlier release, has no flushed length in its header.
 #[test]
 fn version_1_file_is_upgraded_unless_the_disk_is_full() {
-    let released =
-        std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/released/disks/log-file/S1/log");
+    let released = std::path::Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join("../../../tests/released/disks/log-file/S1/log");
     let bytes = std::fs::read(released).unwrap();
     for has_space in [true, false] {
         let mut directory = SimulatedDirectory::default();
