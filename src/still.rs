@@ -1,7 +1,8 @@
 //! `still.wasm`, which draws the figures of a host page for printing. `www/embedding/still.js` calls it
 //! synchronously, and creates a new instance for each figure, so memory is never freed.
 //!
-//! It must not link the `raftglass` library, which would add the imports and exports of wasm-bindgen.
+//! It must not link the `raftglass` library, which would add the whole page, and must need no imports: see
+//! `tools/site/still.mjs`.
 
 use raftglass_view::share::picture::{PrintError, Printout, printout};
 use std::cell::RefCell;

@@ -12,7 +12,7 @@ TRUNK=(env -u NO_COLOR -u RUST_BACKTRACE TRUNK_OFFLINE=true TRUNK_SKIP_VERSION_C
 
 # Options of cargo for the unoptimized wasm32 build. They match trunk's, so that `./dev serve` and the tests share all crates.
 DEV_BUILD=(--locked --package raftglass --target "$WASM" --profile wasm-serve --features page)
-# Options of cargo for the optimized modules other than the page.
+# Options of cargo for the optimized modules.
 SMALL_BUILD=(--locked --package raftglass --target "$WASM" --profile wasm-release)
 
 # build_parts [PART]: all of the site, or only the page, or only the JavaScript API.
@@ -28,73 +28,60 @@ build_parts() {
 build_page() {
   need_build
   say "Building the web app: about 10 minutes the first time."
-  { quietly build_site --config profile.dev.debug=false && quietly build_still; } ||
-    give_up "The web app could not be built; the message is above."
+  quietly build_site || give_up "The web app could not be built; the message is above."
   say "The site is in dist/: put that folder on any static host."
 }
 
 build_api() {
-  need_wasm && need_node_modules && need_wasm_bindgen
+  need_wasm && need_node_modules && need_wasm_bindgen && need_wasm_opt
   say "Building the JavaScript API: a few minutes."
   quietly build_package || give_up "The JavaScript API could not be built; the message is above."
   say "The JavaScript API is in dist/api/: an ES module for browsers, and an npm package."
 }
 
-# Builds the npm package in the target folder, and copies it to dist/api. still.wasm shares its compiled crates.
+# Builds the npm package in the target folder, and copies it to dist/api.
 build_package() {
-  local package programs binding still status=0
+  local package programs binding status=0
   package=$(target_folder)/api/raftglass
   programs=$(wasm_target_folder)/$WASM/wasm-release
   fetch_crates && for_wasm cargo rustc "${SMALL_BUILD[@]}" --lib --crate-type cdylib --features api || return
   # Linking the CLI's module uses one core, so the API's module is optimized meanwhile.
   node tools/site/api.mjs "$programs/raftglass.wasm" "$package" &
   binding=$!
-  for_wasm cargo build "${SMALL_BUILD[@]}" --bin npm_cli --bin still --features npm_cli || status=$?
-  wait "$binding" && [ "$status" -eq 0 ] && mkdir -p dist/examples || return
-  add_still &
-  still=$!
-  node tools/site/api.mjs --cli "$programs/npm_cli.wasm" "$package" || status=$?
-  wait "$still" && [ "$status" -eq 0 ] &&
+  for_wasm cargo build "${SMALL_BUILD[@]}" --bin npm_cli --features npm_cli || status=$?
+  wait "$binding" && [ "$status" -eq 0 ] && mkdir -p dist/examples &&
+    node tools/site/api.mjs --cli "$programs/npm_cli.wasm" "$package" &&
     node tools/site/licences.mjs api,npm_cli "$package/LICENSES.txt" &&
     rm -rf dist/api && cp -r "$package" dist/api && cp www/examples/api.{css,html,js} dist/examples/ || return
   [ ! -f dist/manifest.txt ] || { cp www/examples/index.html dist/examples/ && node tools/site/finish.mjs dist manifest; }
 }
 
-# Builds dist/still.wasm, which draws embedded figures for printing.
-build_still() {
-  for_wasm cargo build "${SMALL_BUILD[@]}" --bin still --features npm_cli && add_still && node tools/site/finish.mjs dist manifest
-}
-
-# Optimizes the compiled still.wasm into dist/. An unchanged file is left alone, so that cargo does not compile the CLI again.
-add_still() {
-  local folder
-  folder=$(target_folder)
-  node tools/site/api.mjs --still "$(wasm_target_folder)/$WASM/wasm-release/still.wasm" "$folder" || return
-  cmp -s "$folder/still.wasm" dist/still.wasm || cp "$folder/still.wasm" dist/
-}
-
-# build_site CARGO_OPTION...: builds the site, unless neither its inputs nor its files have changed since the last build. The
-# options are for the generator of the static pages, which runs beside trunk, because trunk's hook uses only one core.
+# Builds the site, unless neither its inputs nor its files have changed since the last build.
 build_site() {
-  local status=0 texts inputs stamp site=${RAFTGLASS_DIST:-dist}
+  local inputs stamp programs site=${RAFTGLASS_DIST:-dist} features=split,learn_pages
   stamp=$(target_folder)/${site##*/}.fingerprint
+  programs=$(wasm_target_folder)/$WASM/wasm-release
   mkdir -p "$site" && inputs=$(for_wasm node tools/site/fingerprint.mjs) || return
   if [ -f "$stamp" ] && [ "$(cat "$stamp")" = "$inputs $(node tools/site/fingerprint.mjs "$site")" ]; then return; fi
-  fetch_crates
-  generate_static_pages "$@" &
-  texts=$!
-  for_wasm "${TRUNK[@]}" build --release --features split --dist "$site" || status=$?
-  wait "$texts" && [ "$status" -eq 0 ] &&
-    node tools/site/learn-pages.mjs "$(target_folder)/learn" "$site" &&
+  # With the same features, the three programs share every crate, and trunk finds the page compiled.
+  fetch_crates && for_wasm cargo build "${SMALL_BUILD[@]}" --features "$features" --bin raftglass --bin still --bin learn_pages &&
+    for_wasm "${TRUNK[@]}" build --release --features "$features" --dist "$site" &&
+    node tools/site/still.mjs "$programs/still.wasm" "$site/still.wasm" &&
+    add_static_pages "$programs/learn_pages.wasm" "$site" &&
     node tools/site/finish.mjs "$site" manifest &&
     echo "$inputs $(node tools/site/fingerprint.mjs "$site")" >"$stamp"
 }
 
-generate_static_pages() {
-  local folder
-  folder=$(target_folder)/learn
-  cargo build --locked --features learn_pages --bin learn_pages "$@" &&
-    rm -rf "$folder" && mkdir "$folder" && "$(target_folder)/debug/learn_pages" "$folder"
+# add_static_pages PROGRAM SITE
+add_static_pages() {
+  local bound generated
+  bound=$(target_folder)/learn-program
+  generated=$(target_folder)/learn
+  rm -rf "$generated" && wasm-bindgen --target nodejs --no-typescript --out-dir "$bound" "$1" &&
+    # The bindings are CommonJS, unlike the repository's other .js files.
+    mv "$bound"/learn_pages.{js,cjs} &&
+    node -e 'require(process.argv[1]).exportPages(process.argv[2])' "$bound/learn_pages.cjs" "$generated" &&
+    node tools/site/learn-pages.mjs "$generated" "$2"
 }
 
 serve_page() {

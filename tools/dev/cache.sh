@@ -29,25 +29,29 @@ cached_tool() {
 # The version that a program on the PATH calls its own, or nothing.
 version_of() {
   has "$1" || return 0
-  env -u NO_COLOR "$1" --version 2>/dev/null | sed -n '1s/^[^ ]* \([0-9][0-9.]*\).*/\1/p'
+  env -u NO_COLOR "$1" --version 2>/dev/null | sed -n '1{s/ version / /;s/^[^ ]* \([0-9][0-9.]*\).*/\1/p;}'
+}
+
+# download_tool NAME VERSION PROGRAM: installs a tool in the cache, from its release or else from conda-forge.
+download_tool() {
+  local name=$1 version=$2 program=$3
+  local home=$CACHE/$name-$version building=$CACHE/.building-$name-$version
+  # Another clone may have installed it while this one waited.
+  [ ! -x "$home/bin/$program" ] || return 0
+  if prebuilt "$name" "$version" "$program" "$building"; then
+    say "Installed $name $version from its release."
+    replace "$building" "$home"
+    return
+  fi
+  rm -rf "$building"
+  from_conda_forge "$name" "$version" "$program" "$home" && say "Installed $name $version from conda-forge."
 }
 
 install_tool() {
   local crate=$1 version=$2 program=$3 how_long=$4
   shift 4
   local home=$CACHE/$crate-$version building=$CACHE/.building-$crate-$version
-  # Another clone may have built it while this one waited.
-  [ ! -x "$home/bin/$program" ] || return 0
-  if prebuilt "$crate" "$version" "$program" "$building"; then
-    say "Installed $crate $version from its release."
-    replace "$building" "$home"
-    return
-  fi
-  rm -rf "$building"
-  if from_conda_forge "$crate" "$version" "$program" "$home"; then
-    say "Installed $crate $version from conda-forge."
-    return
-  fi
+  download_tool "$crate" "$version" "$program" && return
   say "Compiling $crate $version, because no download is available: once per machine, about $how_long."
   if ! quietly build_tool "$crate" "$version" "$building" "$@"; then
     rm -rf "$building"
@@ -56,6 +60,30 @@ install_tool() {
       "cargo install $crate --version $version $*"
   fi
   replace "$building" "$home"
+}
+
+# replace_slow_build CRATE VERSION HOW_LONG CARGO_OPTION...: compiles a tool again, if the one on the PATH is a cached build
+# from before it had optimizing options. If that fails, the slow build stays in use.
+replace_slow_build() {
+  local home=$CACHE/$1-$2
+  [[ $PATH == "$home/bin:"* ]] && is_slow_build "$home" || return 0
+  (with_lock "$1-$2" recompile_tool "$@") || complain "$1 could not be compiled again, so its slower build is used."
+}
+
+# Only a compiled tool has cargo's .crates.toml. Up to version 0.8.0, ./dev did not record the options.
+is_slow_build() {
+  [ -f "$1/.crates.toml" ] && ! grep -qs opt-level "$1/cargo-options"
+}
+
+recompile_tool() {
+  local crate=$1 version=$2 how_long=$3
+  shift 3
+  local home=$CACHE/$crate-$version building=$CACHE/.building-$crate-$version
+  # Another clone may have compiled it while this one waited.
+  is_slow_build "$home" || return 0
+  say "Replacing $crate $version with a faster build: once per machine, about $how_long."
+  rm -rf "$building"
+  quietly build_tool "$crate" "$version" "$building" "$@" && replace "$building" "$home"
 }
 
 # Whole or not at all: an interrupted build leaves nothing that looks finished. What was there may have lacked a program.
@@ -70,7 +98,8 @@ build_tool() {
   shift 3
   # From another folder and with a target folder of its own: this clone's settings are not the tool's.
   (cd / && env -u RUSTFLAGS -u CARGO_BUILD_TARGET CARGO_TARGET_DIR="$folder/target" "${LIGHT[@]}" \
-    cargo install "$crate" --version "$version" --root "$folder" "$@") && rm -rf "$folder/target" && return
+    cargo install "$crate" --version "$version" --root "$folder" "$@") &&
+    rm -rf "$folder/target" && echo "$*" >"$folder/cargo-options" && return
   case " $* " in *' --locked '*) return 1 ;; esac
   say "The newest versions of what $crate needs do not fit together: building it as it was released."
   build_tool "$crate" "$version" "$folder" --locked

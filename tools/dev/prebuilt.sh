@@ -15,10 +15,14 @@ archive_of() {
     *) return ;;
   esac
   case $1-$machine in
+    binaryen-*-linux) machine=${machine/unknown-/} ;;
+    binaryen-x86_64-*) machine=x86_64-macos ;;
+    binaryen-*) machine=arm64-macos ;;
     trunk-*-linux) machine=$machine-gnu ;;
     *-linux) machine=$machine-musl ;;
   esac
   case $1 in
+    binaryen) echo "$RELEASES/WebAssembly/binaryen/releases/download/version_$2/binaryen-version_$2-$machine.tar.gz" ;;
     trunk) echo "$RELEASES/trunk-rs/trunk/releases/download/v$2/trunk-$machine.tar.gz" ;;
     wasm-bindgen-cli) echo "$RELEASES/wasm-bindgen/wasm-bindgen/releases/download/$2/wasm-bindgen-$2-$machine.tar.gz" ;;
   esac
@@ -33,12 +37,21 @@ prebuilt() {
   file=$folder/${archive##*/}
   rm -rf "$folder"
   mkdir -p "$folder/bin"
-  fetch "$archive" "$file" && has_checksum "$file" "$archive" &&
-    tar -xzf "$file" -C "$folder" &&
-    # Some archives have a folder around their programs.
-    find "$folder" -type f ! -path "$folder/bin/*" -perm -u+x -exec mv {} "$folder/bin/" \; &&
+  fetch "$archive" "$file" && has_checksum "$file" "$archive" && unpack "$1" "$file" "$folder" &&
     [ "$(PATH=$folder/bin:$PATH version_of "$program")" = "$version" ] || return 1
   rm -f "$file" "$file.sum"
+}
+
+# unpack NAME ARCHIVE FOLDER: extracts a release, with its programs in FOLDER/bin.
+unpack() {
+  local name=$1 file=$2 folder=$3
+  # On macOS, binaryen's programs in bin/ need the folder lib/ beside it.
+  if [ "$name" = binaryen ]; then
+    tar -xzf "$file" -C "$folder" --strip-components=1
+    return
+  fi
+  # Some archives have a folder around their programs.
+  tar -xzf "$file" -C "$folder" && find "$folder" -type f ! -path "$folder/bin/*" -perm -u+x -exec mv {} "$folder/bin/" \;
 }
 
 # from_conda_forge CRATE VERSION PROGRAM FOLDER: installs conda-forge's build, if a client is on the PATH and the build runs here.

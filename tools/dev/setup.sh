@@ -155,12 +155,16 @@ wasm_bindgen_version() {
 
 # What binds the page's program to JavaScript and runs tests in browsers. It talks to drivers on this machine: no TLS.
 need_wasm_bindgen() {
-  local version
+  local version crate options=(--no-default-features --config 'profile.release.panic="abort"')
   version=$(wasm_bindgen_version)
   [ -n "$version" ] || give_up "Cargo.lock names no wasm-bindgen: is it this repository's?"
+  # Every reload waits for wasm-bindgen, which spends its time in these crates.
+  for crate in walrus wasmparser wasm-encoder wasm-bindgen-cli-support; do
+    options+=(--config "profile.release.package.$crate.opt-level=1")
+  done
   # The runner is asked for: an older clone may have built the rest without it.
-  cached_tool wasm-bindgen-cli "$version" wasm-bindgen-test-runner "1 minute" --no-default-features \
-    --config 'profile.release.panic="abort"'
+  cached_tool wasm-bindgen-cli "$version" wasm-bindgen-test-runner "2 minutes" "${options[@]}"
+  replace_slow_build wasm-bindgen-cli "$version" "2 minutes" "${options[@]}"
   [ "$(version_of wasm-bindgen)" = "$version" ] ||
     give_up "wasm-bindgen is $(version_of wasm-bindgen) where Cargo.lock says $version. Remove it and try again:" \
       "rm -r '$CACHE/wasm-bindgen-cli-$version'"
@@ -174,6 +178,22 @@ need_trunk() {
 # Puts what a first visit does not need into files of its own.
 need_wasm_split() {
   cached_tool wasm_split_cli_support "$WASM_SPLIT_VERSION" wasm-split-cli "1 minute" --locked --features build-binary
+}
+
+# The one version of wasm-opt for all builds, releases included, since each version gives other bytes.
+binaryen_version() {
+  sed -n 's/^ *"binaryen": "\([0-9]*\)\.0\.0",$/\1/p' tools/package.json
+}
+
+# Sets WASM_OPT to a native wasm-opt. Without one, tools/site/wasm-opt.mjs runs npm's, which gives the same bytes more slowly.
+need_wasm_opt() {
+  local version
+  version=$(binaryen_version)
+  export WASM_OPT=$CACHE/binaryen-$version/bin/wasm-opt
+  [ ! -x "$WASM_OPT" ] || return 0
+  (with_lock "binaryen-$version" download_tool binaryen "$version" wasm-opt) && return
+  say "No native wasm-opt is available, so npm's slower one is used."
+  unset WASM_OPT
 }
 
 need_wasm_pack() {
@@ -275,6 +295,7 @@ need_build() {
   need_node_modules
   need_serve
   need_wasm_split
+  need_wasm_opt
 }
 
 set_up_all() {

@@ -14,11 +14,11 @@ SUITES=(
 FIRST_STEPS=(native chromium app)
 REST_STEPS=(format lint clippy clippy-wasm sweeps hook setup build digest size page released)
 
-# Whether `clippy`, `native`, `digest`, `size` and `page` run in their short form.
+# Whether `clippy`, `native`, `digest` and `page` run in their short form.
 QUICK=no
 # Whether `native` leaves the tests in tests/native/sweeps.txt to the step `sweeps`.
 SEPARATE_SWEEPS=no
-# Whether `build` writes the complete site to dist/. Otherwise it skips wasm-opt and the npm package, and leaves dist/ alone.
+# Whether `build` writes the site and the npm package to dist/. Otherwise it skips that package, and leaves dist/ alone.
 RELEASE_BUILD=no
 # The packages that `clippy` and `native` cover, as options of cargo.
 PACKAGES=(--workspace)
@@ -75,7 +75,7 @@ run_clippy() {
 packages_clippy_wasm() { need_wasm; }
 set_up_clippy_wasm() { need_checkers; }
 run_clippy_wasm() {
-  for_wasm cargo clippy "${DEV_BUILD[@]}" --features api,npm_cli --all-targets -- -D warnings
+  for_wasm cargo clippy "${DEV_BUILD[@]}" --features api,npm_cli,learn_pages --all-targets -- -D warnings
 }
 
 # Also of what a service of one's own takes: the links there must not lead to what it leaves out.
@@ -222,13 +222,10 @@ run_bare() { tests/tools/prebuilt.sh && tests/tools/bare.sh; }
 
 packages_build() { need_wasm; }
 set_up_build() { need_build; }
-# As releases have it: without an address. With an example in its build, `learn_pages` reuses the crates of the native tests.
+# As releases have it: without an address.
 run_build() {
-  if [ "$RELEASE_BUILD" = yes ]; then
-    RAFTGLASS_SITE_URL='' build_site --profile test --example digest && build_package
-  else
-    RAFTGLASS_SITE_URL='' RAFTGLASS_WASM_OPT=off build_site --profile test --example digest && build_test_api
-  fi
+  RAFTGLASS_SITE_URL='' build_site || return
+  if [ "$RELEASE_BUILD" = yes ]; then build_package; else build_test_api; fi
 }
 
 # The JavaScript API for the quick round, from the crates of `./dev serve`.
@@ -238,9 +235,7 @@ build_test_api() {
 }
 
 set_up_size() { need_node_modules; }
-run_size() {
-  if [ "$RELEASE_BUILD" = yes ]; then node tools/site/size.mjs dist; else node tools/site/size.mjs "$RAFTGLASS_DIST" --estimate; fi
-}
+run_size() { node tools/site/size.mjs "${RAFTGLASS_DIST:-dist}"; }
 
 packages_page() {
   need_chromium || return
@@ -397,11 +392,11 @@ round() {
     elif is_pointless "$name" "$keep_going"; then
       SKIPPED_STEPS+=("$name")
     else
-      # Optimizing the page's program takes one core for minutes.
+      # Linking and optimizing the page's program takes one core for minutes.
       case "$name ${*:place+1} " in
         *' native '*) ;;
         native*' build '* | clippy*' build '*) [ ${#BEGUN[@]} -gt 0 ] || begin build ;;
-        # Binding the browser tests also uses one core, as does the start of the native build.
+        # Compiling the browser tests also uses one core, as does the start of the native build.
         'native chromium '*) begin chromium ;;
       esac
       step "$name" "step $place of $#" || true

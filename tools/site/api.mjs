@@ -1,7 +1,6 @@
 // Makes the JavaScript API's package: `node tools/site/api.mjs PROGRAM FOLDER`, where PROGRAM is the library as cargo has built
 // it for wasm32 with the feature `api`. FOLDER is then an npm package, and an ES module for browsers as it stands.
 // `node tools/site/api.mjs --cli PROGRAM FOLDER` then adds the program `npm_cli`, with the page of dist/ if one is there.
-// `node tools/site/api.mjs --still PROGRAM FOLDER` optimizes the program `still`, which is built with it but belongs to the site.
 // `node tools/site/api.mjs --test PROGRAM FOLDER` writes only the unoptimized API, for the quick test round.
 
 import { execFile } from "node:child_process";
@@ -58,15 +57,6 @@ async function addCli(program, folder) {
 }
 
 /**
- * Writes the optimized module that draws figures for printing.
- * @param {string} program
- * @param {string} folder
- */
-async function optimizeStill(program, folder) {
-  await optimize(program, join(folder, "still.wasm"));
-}
-
-/**
  * Returns the files of the built page, without this package, the example hosts, and what only a hosted site needs.
  * @param {string} site
  * @returns {Promise<{name: string, bytes: Buffer}[]>}
@@ -107,5 +97,5 @@ async function makeForTests(program, folder) {
 }
 
 const [program, folder] = process.argv.slice(-2);
-const step = { "--cli": addCli, "--still": optimizeStill, "--test": makeForTests }[process.argv[2]] ?? make;
+const step = { "--cli": addCli, "--test": makeForTests }[process.argv[2]] ?? make;
 await step(program, folder);

@@ -14,7 +14,7 @@ const SOURCE_FILES = [
 const CRATE_TESTS = /^crates\/[^/]+\/tests\//;
 const BUILD_VARIABLES = /^(RAFTGLASS_SITE_URL|RAFTGLASS_WASM_|TRUNK_|CARGO_PROFILE_)|RUSTFLAGS$/;
 /** Files that later steps of the build add to the site or rewrite. */
-const ADDED_LATER = /^(api\/|examples\/(api\.|index\.html)|manifest\.txt|still\.wasm)/;
+const ADDED_LATER = /^(api\/|examples\/(api\.|index\.html)|manifest\.txt)/;
 
 /** @param {string} path */
 function describeFile(path) {

@@ -3,24 +3,34 @@
 //!
 //! `learn_pages FOLDER` writes their texts to `pages.json` in that folder, together with the animated
 //! pictures.
+//!
+//! `./dev` runs this program as WebAssembly in Node, to reuse the crates that it has compiled for the page. The program
+//! must not link the `raftglass` library, which would add the whole page.
 
-use raftglass::script::{self, Challenge, Line, Script, ScriptPlayer, run};
-use raftglass::sim::Micros;
-use raftglass::text::challenges::{self, CHALLENGES, ChallengeCard};
-use raftglass::text::faq::{QUESTIONS, Question, SHORT_ANSWERS};
-use raftglass::text::lessons::{self, LESSONS, Lesson};
-use raftglass::text::rules::{self, RULES, Rule};
-use raftglass::text::{chinese, scripts, set_language, write_raft};
-use raftglass::ui::kit::paper::references;
-use raftglass::ui::learn::course::{CHAPTERS, FINAL_STEPS, Step};
-use raftglass::ui::picture::{Clip, picture};
+#[cfg(target_arch = "wasm32")]
+#[path = "node_fs.rs"]
+mod fs;
+
+use raftglass_script::script::{self, Challenge, Line, Script, ScriptPlayer, run};
+use raftglass_sim::Micros;
+use raftglass_text::learn::challenges::{self, CHALLENGES, ChallengeCard};
+use raftglass_text::learn::lessons::{self, LESSONS, Lesson};
+use raftglass_text::panels::rules::{self, RULES, Rule};
+use raftglass_text::panels::scripts;
+use raftglass_text::search::faq::{QUESTIONS, Question, SHORT_ANSWERS};
+use raftglass_text::{chinese, set_language, write_raft};
+use raftglass_view::common::paper_links::references;
+use raftglass_view::learn::course::{CHAPTERS, FINAL_STEPS, Step};
 use raftglass_view::learn::scene::Scene;
-use raftglass_view::share::picture::still_of_scene;
+use raftglass_view::share::picture::{Clip, picture, still_of_scene};
 use serde_json::{Value, json};
 use std::error::Error;
+#[cfg(not(target_arch = "wasm32"))]
+use std::fs;
 use std::ops::Range;
-use std::path::{Path, PathBuf};
-use std::{env, fs};
+use std::path::Path;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen::prelude::*;
 
 type Fallible<T> = Result<T, Box<dyn Error>>;
 
@@ -46,20 +56,35 @@ const ARTICLE: &str = "www/learn/raft/";
 /// Minimum virtual time covered by a picture.
 const MIN_DURATION: Micros = Micros(100_000);
 
+#[cfg(not(target_arch = "wasm32"))]
 fn main() -> Fallible<()> {
-    let folder = PathBuf::from(env::args_os().nth(1).ok_or("learn_pages needs the folder to write to")?);
+    let folder = std::env::args_os().nth(1).ok_or("learn_pages needs the folder to write to")?;
+    export(Path::new(&folder))
+}
+
+#[cfg(target_arch = "wasm32")]
+fn main() {}
+
+/// Entry point for Node, because a WebAssembly program has no arguments.
+#[cfg(target_arch = "wasm32")]
+#[wasm_bindgen(js_name = exportPages)]
+pub fn export_pages(folder: &str) -> Result<(), JsError> {
+    export(Path::new(folder)).map_err(|error| JsError::new(&error.to_string()))
+}
+
+fn export(folder: &Path) -> Fallible<()> {
     let sections = json!([
         section(
             "lessons",
             lessons::LESSONS_TITLE.as_str(),
-            LESSONS.iter().map(|item| lesson_page(item, &folder))
+            LESSONS.iter().map(|item| lesson_page(item, folder))
         )?,
         section(
             "challenges",
             challenges::TITLE.as_str(),
-            CHALLENGES.iter().map(|item| challenge_page(item, &folder))
+            CHALLENGES.iter().map(|item| challenge_page(item, folder))
         )?,
-        section("rules", rules::TITLE.as_str(), RULES.iter().map(|item| rule_page(item, &folder)))?,
+        section("rules", rules::TITLE.as_str(), RULES.iter().map(|item| rule_page(item, folder)))?,
         section("answers", SHORT_ANSWERS.as_str(), QUESTIONS.iter().map(|item| Ok(answer_page(item))))?,
     ]);
     fs::write(
@@ -203,7 +228,7 @@ fn rule_page(rule: &Rule, folder: &Path) -> Fallible<Value> {
     let (_, violation) = script.title().and_then(|title| title.split_once(": ")).ok_or("what breaks")?;
     let path = format!("rules/{}", rule.setting);
     let picture = draw(&script, rule.sentence.as_str(), folder, &path)?;
-    fs::copy(source, folder.join(format!("{path}.raft")))?;
+    fs::write(folder.join(format!("{path}.raft")), fs::read_to_string(source)?)?;
     Ok(json!({
         "name": rule.setting,
         "title": rule.sentence.as_str().trim_end_matches('.'),
@@ -244,7 +269,7 @@ fn steps(script: &Script) -> Fallible<Vec<Value>> {
             }
             (Line::Prose(note), _) => steps.push(json!({ "note": std::mem::take(&mut pauses) + note })),
             // The text of a pause begins the next note. Actions for the reader cannot be performed on a static page.
-            (Line::Step { step: raftglass::script::Step::Wait(_), .. }, _) => {
+            (Line::Step { step: script::Step::Wait(_), .. }, _) => {
                 if let Line::Prompt(text) = previous {
                     pauses = format!("{pauses}{text} ");
                 }

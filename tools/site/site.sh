@@ -3,7 +3,6 @@
 # installs the npm packages for that.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
-PATH=$PWD/node_modules/.bin:$PATH
 site=$TRUNK_STAGING_DIR
 
 for part in say progress cache setup npm; do

@@ -10,13 +10,14 @@ import { hashOf } from "./manifest.mjs";
 
 const run = promisify(execFile);
 
-/** Holds the last result for each module. Installing another version of wasm-opt removes it. */
+/** `./dev` names a native program if it has one. */
+const WASM_OPT = process.env.WASM_OPT ?? "node_modules/.bin/wasm-opt";
+/** Holds the last result for each module. */
 const CACHE = "node_modules/.cache/wasm-opt";
 /** The features that rustc uses on wasm32. */
 const FEATURES = [
-  "bulk-memory", "bulk-memory-opt", "call-indirect-overlong", "multivalue", "mutable-globals", "nontrapping-float-to-int", "reference-types", "sign-ext",
+  "bulk-memory", "multivalue", "mutable-globals", "nontrapping-float-to-int", "reference-types", "sign-ext",
 ].map((feature) => `--enable-${feature}`);
-const CUSTOM_SECTION = 0;
 const CODE_SECTION = 10;
 /** Functions are compared by their byte sequences of this length. */
 const SEQUENCE_BYTES = 5;
@@ -32,21 +33,34 @@ const LEVEL = ["-O2", "--low-memory-unused"];
 /** An inlined function is smaller than its call, but compresses worse. */
 const NO_INLINING = ["always-inline", "flexible-inline", "one-caller-inline"].flatMap((kind) => [`--${kind}-max-function-size`, "0"]);
 
+/** @type {string | undefined} */
+let version;
+
 /**
- * Optimizes the module `from` into the file `to`, or reuses the result for the same input.
- * With `RAFTGLASS_WASM_OPT=off`, only copies it.
+ * Runs wasm-opt on one thread, and returns its output. In the Linux release, more threads only wait for the allocator:
+ * https://github.com/WebAssembly/binaryen/issues/5561.
+ * @param {string[]} options
+ */
+async function wasmOpt(options) {
+  const { stdout } = await run(WASM_OPT, options, { env: { ...process.env, BINARYEN_CORES: "1" } });
+  return stdout;
+}
+
+/**
+ * Optimizes the module `from` into the file `to`, or reuses the result for the same input and version of wasm-opt.
  * @param {string} from
  * @param {string} to
+ * @param {string[]} passes additional passes, which run first
  */
-export async function optimize(from, to) {
-  if (process.env.RAFTGLASS_WASM_OPT === "off") return fs.copyFile(from, to);
+export async function optimize(from, to, passes = []) {
+  version ??= await wasmOpt(["--version"]);
   const folder = join(CACHE, basename(to).replace(/-[\da-f]+_bg/, ""));
-  const inputs = [await fs.readFile(from), await fs.readFile(new URL(import.meta.url))];
+  const inputs = [Buffer.from(`${version} ${passes.join(" ")}`), await fs.readFile(from), await fs.readFile(new URL(import.meta.url))];
   const cached = join(folder, hashOf(Buffer.concat(inputs)));
   if (!existsSync(cached)) {
     await fs.rm(folder, { recursive: true, force: true });
     await fs.mkdir(folder, { recursive: true });
-    await runWasmOpt(from, `${cached}.part`);
+    await optimizeAndReorder(from, `${cached}.part`, passes);
     await fs.rename(`${cached}.part`, cached);
   }
   await fs.copyFile(cached, to);
@@ -55,14 +69,15 @@ export async function optimize(from, to) {
 /**
  * @param {string} from
  * @param {string} to
+ * @param {string[]} passes
  */
-async function runWasmOpt(from, to) {
-  await run("wasm-opt", [...LEVEL, ...FEATURES, ...NO_INLINING, "--strip-debug", "--strip-producers", from, "-o", to]);
+async function optimizeAndReorder(from, to, passes) {
+  await wasmOpt([...passes, ...LEVEL, ...FEATURES, ...NO_INLINING, "--strip-debug", "--strip-producers", from, "-o", to]);
   const module = await fs.readFile(to);
   const imported = WebAssembly.Module.imports(new WebAssembly.Module(module)).filter(({ kind }) => kind === "function").length;
   // wasm-opt can order functions by name, so each is named after its position.
   await fs.appendFile(to, nameSection(orderBySimilarity(functionBodies(module)), imported));
-  await run("wasm-opt", [...FEATURES, "--reorder-functions-by-name", "--strip-debug", "--strip-target-features", to, "-o", to]);
+  await wasmOpt([...FEATURES, "--reorder-functions-by-name", "--strip-debug", "--strip-target-features", to, "-o", to]);
 }
 
 /** @type {(number: number) => number[]} */
@@ -73,7 +88,7 @@ export const leb128 = (number) => (number < 0x80 ? [number] : [(number & 0x7f) |
  * @param {Buffer} module
  * @param {number} offset
  */
-function readNumber(module, offset) {
+export function readNumber(module, offset) {
   for (let number = 0, shift = 0; ; shift += 7) {
     const byte = module[offset++];
     number |= (byte & 0x7f) << shift;
@@ -92,16 +107,6 @@ export function findSection(module, id) {
     if (module[offset] === id) return { sizeAt: offset + 1, start, end: start + length };
     offset = start + length;
   }
-}
-
-/**
- * Returns a module without its names and other custom sections.
- * @param {Buffer} module
- * @returns {Buffer}
- */
-export function withoutCustomSections(module) {
-  const section = findSection(module, CUSTOM_SECTION);
-  return section ? withoutCustomSections(Buffer.concat([module.subarray(0, section.sizeAt - 1), module.subarray(section.end)])) : module;
 }
 
 /**

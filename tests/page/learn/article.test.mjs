@@ -5,7 +5,6 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { brotliCompressSync } from "node:zlib";
 import { BUDGETS } from "../../../tools/site/budgets.mjs";
-import { withoutCustomSections } from "../../../tools/site/wasm-opt.mjs";
 import { FOLDER, PHONE, open, store, visit } from "../harness/article.mjs";
 import { violations } from "../harness/axe.mjs";
 import { openCourses } from "../harness/course-pages.mjs";
@@ -24,16 +23,9 @@ const STORED = "Your word is stored for an experiment further down.";
 
 const sizes = new Map();
 
-/**
- * Returns a file's size with Brotli. The quick round builds its own site without wasm-opt, which removes the debug names.
- * They are not counted there, and the rest is an upper bound.
- */
+/** Returns a file's size with Brotli. */
 function downloadSize(name) {
-  if (!sizes.has(name)) {
-    const bytes = readFileSync(DIST + name);
-    const hasDebugNames = process.env.RAFTGLASS_DIST && name.endsWith(".wasm");
-    sizes.set(name, brotliCompressSync(hasDebugNames ? withoutCustomSections(bytes) : bytes).length);
-  }
+  if (!sizes.has(name)) sizes.set(name, brotliCompressSync(readFileSync(DIST + name)).length);
   return sizes.get(name);
 }
 

@@ -35,8 +35,6 @@ test("the two majorities are a still without JavaScript and in print", async (t)
   assert.equal(await plain.locator("#two-majorities").getByRole("button").count(), 0);
 
   const { page } = await open(t, "index.html#overlap");
-  // Printing the playground needs a module that the quick round does not build.
-  await page.locator("#playground").evaluate((section) => section.remove());
   await page.getByRole("button", { name: "S5" }).click();
   for (const [event, expected, openRules] of [["beforeprint", EXAMPLE, 5], ["afterprint", ["", "", "", "", "blue"], 0]]) {
     await page.evaluate((event) => dispatchEvent(new Event(event)), event);

@@ -1,6 +1,7 @@
 // The order in which ./dev looks for a tool. Each stand-in for trunk prints where it came from.
 
 import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { Machine } from "./machine.mjs";
@@ -72,4 +73,42 @@ test("progress is the last state of cargo's bar", async (t) => {
   const log = "    Building [> ] 1/9: a\\r   Compiling b\\n    Building [=> ] 4/9: b\\r";
   const { last } = await new Machine(t).run(`printf '${log}' >~/log; progress_in ~/log`);
   assert.equal(last, ", 4 of 9 compiled");
+});
+
+/** Returns a machine whose cargo installs a wasm-bindgen that prints "new". Its cache may hold one that prints `cached`. */
+async function machineWithBindgen(t, cached) {
+  const machine = new Machine(t);
+  const { last: version } = await machine.run("wasm_bindgen_version");
+  const home = `.cache/raftglass/wasm-bindgen-cli-${version}`;
+  for (const name of ["wasm-bindgen", "wasm-bindgen-test-runner"]) {
+    machine.program(name, `echo ${name} ${version} new`, "new/bin");
+    if (cached) machine.program(name, `echo ${name} ${version} ${cached}`, `${home}/bin`);
+  }
+  if (cached === "compiled") writeFileSync(machine.path(home, ".crates.toml"), "");
+  machine.recorded("cargo", 'until [ "$1" = --root ]; do shift; done; mkdir -p "$2" && cp -R ~/new/bin "$2" && : >"$2/.crates.toml"');
+  return machine;
+}
+
+async function chosenBindgen(machine) {
+  const { last } = await machine.run("need_wasm_bindgen; wasm-bindgen --version", { RAFTGLASS_RELEASES: "" });
+  return last.split(" ").at(-1);
+}
+
+test("wasm-bindgen is compiled once with optimized crates, also in place of a cached slow build", async (t) => {
+  for (const cached of [null, "compiled"]) {
+    const machine = await machineWithBindgen(t, cached);
+    assert.deepEqual([await chosenBindgen(machine), await chosenBindgen(machine)], ["new", "new"]);
+    assert.equal(machine.calls.length, 1);
+    assert.match(machine.calls[0], /--config profile\.release\.package\.walrus\.opt-level=1/);
+  }
+});
+
+test("a downloaded wasm-bindgen is kept, and so is a slow one that cannot be replaced", async (t) => {
+  const downloaded = await machineWithBindgen(t, "downloaded");
+  assert.equal(await chosenBindgen(downloaded), "downloaded");
+  assert.deepEqual(downloaded.calls, []);
+
+  const offline = await machineWithBindgen(t, "compiled");
+  offline.program("cargo", "exit 101");
+  assert.equal(await chosenBindgen(offline), "compiled");
 });
