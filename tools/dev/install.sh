@@ -3,7 +3,12 @@
 
 # install_cli [CARGO_OPTION...]
 install_cli() {
-  case " $* " in *' --help '* | *' -h '*) help && return ;; esac
+  case " $* " in
+    *' --help '* | *' -h '*) help && return ;;
+    # Cargo accepts only one choice of profile.
+    *' --debug '* | *' --profile'*) ;;
+    *) set -- --profile local-install "$@" ;;
+  esac
   build_page || return
   say "Building the CLI."
   cargo install --locked --path . --features serve --bin raftglass --force "$@" ||
