@@ -309,7 +309,7 @@ run_trunk() { for_wasm node --test --test-reporter=spec tests/tools/trunk.test.m
 # ---- Rounds ---------------------------------------------------------------------------------------------------
 
 check() {
-  local base files package steps=(format clippy native)
+  local base files package
   need_rust
   base=$(comparison_base) && files=$(changed_files "$base") || give_up "./dev check needs a git clone. Use ./dev test instead."
   if [ -z "$files" ]; then
@@ -319,9 +319,8 @@ check() {
   QUICK=yes PACKAGES=()
   for package in $(affected_packages "$files"); do PACKAGES+=("--package=$package"); done
   say "Changes since $(git rev-parse --short "$base") affect: ${PACKAGES[*]#--package=}"
-  # The components compile only for wasm32.
-  ! grep -qE '^src/(page|api)' <<<"$files" || steps=(format clippy clippy-wasm native)
-  round no "${steps[@]}"
+  # The web app uses every crate, and compiles only for wasm32. Cargo skips it if none of its inputs has changed.
+  round no format clippy clippy-wasm native
 }
 
 test_all() {
