@@ -196,6 +196,11 @@ run_wasm_pack() {
     grep -q 'test .*mission::' "$output"
 }
 
+# page_tests FILE...: runs one file on each core. Node's default would leave one core unused.
+page_tests() {
+  node --test --test-concurrency="$(node -p 'os.availableParallelism()')" --test-reporter=spec "$@"
+}
+
 # The main paths of the web app, on the build of `./dev serve`. The site has its own folder, because that command may be running.
 packages_app() { need_wasm && need_chromium; }
 set_up_app() { need_node_modules && need_serve; }
@@ -203,8 +208,7 @@ run_app() {
   local site
   site=$(target_folder)/dev-site
   fetch_crates && for_wasm "${TRUNK[@]}" build --log warn --dist "$site" &&
-    RAFTGLASS_DIST=$site node --test --test-concurrency=2 --test-reporter=spec \
-      tests/page/{learn/first_minute,embedding/figure,app/reload,stage/stage}.test.mjs
+    RAFTGLASS_DIST=$site page_tests tests/page/{learn/first_minute,embedding/figure,app/reload,stage/stage}.test.mjs
 }
 
 packages_firefox() { need_wasm && need_firefox; }
@@ -245,13 +249,12 @@ set_up_page() {
   need_node_modules || return
   [ "$QUICK" = yes ] || { need_mdbook && need_mkdocs; }
 }
-# Two files at a time: much of it is waiting.
 run_page() {
   local files=() file
   while read -r file; do
     if [ "$QUICK" = no ] || ! grep -qxF "${file#tests/page/}" tests/page/slow.txt; then files+=("$file"); fi
   done < <(find tests/page -name '*.test.mjs' | sort)
-  node --test --test-concurrency=2 --test-reporter=spec "${files[@]}"
+  page_tests "${files[@]}"
 }
 
 # The JavaScript API: as a package in Node, and in a browser.
@@ -274,7 +277,7 @@ run_packed() { pack_site && try_site; }
 # What the first release stored, linked, ran and answered.
 packages_released() { need_chromium; }
 set_up_released() { need_node_modules; }
-run_released() { node --test --test-concurrency=2 --test-reporter=spec tests/released/*.test.mjs; }
+run_released() { page_tests tests/released/*.test.mjs; }
 
 # The services of each release, built with today's crate, on directories that the release has written.
 set_up_services() { need_node && need_released_commits; }
