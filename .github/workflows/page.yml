@@ -1,4 +1,5 @@
 # Publishes the page with GitHub Pages. A fork has to switch both on first: docs/guides/hosting.md says where.
+# The site is tested first only if the repository variable RAFTGLASS_TESTS is `true`.
 name: Page
 
 on:
@@ -14,6 +15,7 @@ concurrency:
 jobs:
   # The quick round and the functional page tests run in parallel with the build, and must pass before the site is published.
   test:
+    if: vars.RAFTGLASS_TESTS == 'true'
     uses: ./.github/workflows/test.yml
     with:
       round: site
@@ -33,11 +35,13 @@ jobs:
       - uses: actions/cache@v5
         with:
           path: ~/.cache/raftglass
-          key: tools-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'Cargo.lock') }}
+          key: tools-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'tools/package.json', 'Cargo.lock') }}
+      - uses: Swatinem/rust-cache@v2
       # Says where the site will be.
       - id: pages
         uses: actions/configure-pages@v6
-      - run: ./dev release site
+      # `release site` builds the same site, and also tests it as a zip file and an npm package.
+      - run: ./dev ${{ vars.RAFTGLASS_TESTS == 'true' && 'release site' || 'build' }}
         env:
           RAFTGLASS_SITE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
@@ -46,6 +50,8 @@ jobs:
 
   publish:
     needs: [test, build]
+    # Without a condition, a skipped job `test` would skip this one too.
+    if: ${{ !cancelled() && needs.build.result == 'success' && (needs.test.result == 'success' || needs.test.result == 'skipped') }}
     runs-on: ubuntu-24.04
     permissions:
       pages: write

@@ -40,7 +40,7 @@ jobs:
       - uses: actions/cache@v5
         with:
           path: ~/.cache/raftglass
-          key: tools-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'Cargo.lock') }}
+          key: tools-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'tools/package.json', 'Cargo.lock') }}
       - run: ./dev release site
       - uses: actions/upload-artifact@v7
         with:

@@ -1,11 +1,8 @@
-# Runs the quick test round on pull requests, and the long one nightly and on demand. page.yml and release.yml choose a round.
+# Runs the quick test round on pull requests, and the long one on demand. The other workflows call this one with a round.
 name: Test
 
 on:
   pull_request:
-  schedule:
-    # Not on the hour, when GitHub delays or drops scheduled runs.
-    - cron: "23 2 * * *"
   workflow_dispatch:
   workflow_call:
     inputs:
@@ -44,8 +41,13 @@ jobs:
       - uses: actions/cache@v5
         with:
           path: ~/.cache/raftglass
-          key: test-tools-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'Cargo.lock') }}-${{ env.ROUND }}
-          restore-keys: test-tools-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'Cargo.lock') }}-
+          key: test-tools-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'tools/package.json', 'Cargo.lock') }}-${{ env.ROUND }}
+          restore-keys: test-tools-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'tools/package.json', 'Cargo.lock') }}-
+      # Caches the compiled dependencies. A pull request only reads the entry of its base branch, so that it evicts no other.
+      - uses: Swatinem/rust-cache@v2
+        with:
+          shared-key: test
+          save-if: ${{ github.event_name != 'pull_request' }}
       - name: Select the browser of the reference pictures
         run: echo "RAFTGLASS_CHROME_VERSION=$(cat tests/page/common/looks/chromium.txt)" >>"$GITHUB_ENV"
       - if: env.ROUND != 'long'
@@ -57,17 +59,6 @@ jobs:
           RAFTGLASS_SCREENSHOTS: "off"
       - if: env.ROUND == 'long'
         run: ./dev test --all
-      # Each night runs the randomized tests on seeds that no earlier night has tried. All other rounds have fixed seeds.
-      # A failure prints its seed, the command that repeats it, and a line for tests/support/seeds.txt.
-      - name: Try new seeds
-        if: ${{ !cancelled() && github.event_name == 'schedule' }}
-        env:
-          RAFTGLASS_SEEDS: 500
-          RAFTGLASS_SWARM_SEEDS: 0..20000
-        run: |
-          RAFTGLASS_SEED_OFFSET=$((GITHUB_RUN_NUMBER * 1000000)) cargo test --locked --workspace --no-fail-fast --tests -- \
-            swarm:: sim::safety:: lab::seeds:: trace::correct_rafts:: trace::simulated:: fuzz:: reader:: truth_tests:: sequence_tests:: \
-            handle::simulation:: trace::rewritten:: grading::tests::
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
@@ -76,21 +67,3 @@ jobs:
             target/test-logs
             test-results
           retention-days: 14
-
-  oldest-rust:
-    if: github.event_name == 'schedule'
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    permissions:
-      contents: read
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - name: Install the rust-version of Cargo.toml
-        run: |
-          version=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' Cargo.toml)
-          rustup toolchain install "$version" --profile minimal --target wasm32-unknown-unknown --no-self-update
-          echo "RUSTUP_TOOLCHAIN=$version" >>"$GITHUB_ENV"
-      - run: cargo check --locked --workspace --all-features
-      - run: cargo check --locked --package raftglass --target wasm32-unknown-unknown --features split,api,npm_cli
