@@ -67,12 +67,12 @@ install_tool() {
 replace_slow_build() {
   local home=$CACHE/$1-$2
   [[ $PATH == "$home/bin:"* ]] && is_slow_build "$home" || return 0
-  (with_lock "$1-$2" recompile_tool "$@") || complain "$1 could not be compiled again, so its slower build is used."
+  try_install "$1-$2" recompile_tool "$@" || say "$1 could not be compiled again, so its slower build is used."
 }
 
-# Only a compiled tool has cargo's .crates.toml. Up to version 0.8.0, ./dev did not record the options.
+# Only a compiled tool has cargo's .crates.toml. Up to version 0.8.0, ./dev wrote no cargo-options.
 is_slow_build() {
-  [ -f "$1/.crates.toml" ] && ! grep -qs opt-level "$1/cargo-options"
+  [ -f "$1/.crates.toml" ] && [ ! -f "$1/cargo-options" ]
 }
 
 recompile_tool() {
@@ -81,9 +81,11 @@ recompile_tool() {
   local home=$CACHE/$crate-$version building=$CACHE/.building-$crate-$version
   # Another clone may have compiled it while this one waited.
   is_slow_build "$home" || return 0
-  say "Replacing $crate $version with a faster build: once per machine, about $how_long."
   rm -rf "$building"
-  quietly build_tool "$crate" "$version" "$building" "$@" && replace "$building" "$home"
+  say "Replacing $crate $version with a faster build: once per machine, about $how_long."
+  quietly build_tool "$crate" "$version" "$building" "$@" && replace "$building" "$home" && return
+  rm -rf "$building"
+  return 1
 }
 
 # Whole or not at all: an interrupted build leaves nothing that looks finished. What was there may have lacked a program.
@@ -102,7 +104,7 @@ build_tool() {
     rm -rf "$folder/target" && echo "$*" >"$folder/cargo-options" && return
   case " $* " in *' --locked '*) return 1 ;; esac
   say "The newest versions of what $crate needs do not fit together: building it as it was released."
-  build_tool "$crate" "$version" "$folder" --locked
+  build_tool "$crate" "$version" "$folder" --locked "$@"
 }
 
 # Creates the cache, or exits with the system's error if it is not writable.
@@ -112,6 +114,16 @@ need_cache() {
     give_up "Tools cannot be installed in $CACHE:" "$error" "Make that folder writable, or set XDG_CACHE_HOME to another one."
   fi
   rm -r "$probe"
+}
+
+# try_install NAME COMMAND...: runs an installation that is not essential. After a failure, it is skipped for a day, so that
+# commands do not keep waiting for a missing network.
+try_install() {
+  local failed=$CACHE/.failed-$1
+  [ -z "$(find "$failed" -mtime -1 2>/dev/null)" ] || return 1
+  (with_lock "$@") && return
+  : >"$failed"
+  return 1
 }
 
 # with_lock NAME COMMAND...: runs it while no other ./dev of this user does the same thing.

@@ -191,7 +191,7 @@ need_wasm_opt() {
   version=$(binaryen_version)
   export WASM_OPT=$CACHE/binaryen-$version/bin/wasm-opt
   [ ! -x "$WASM_OPT" ] || return 0
-  (with_lock "binaryen-$version" download_tool binaryen "$version" wasm-opt) && return
+  [ -n "$RELEASES" ] && try_install "binaryen-$version" download_tool binaryen "$version" wasm-opt && return
   say "No native wasm-opt is available, so npm's slower one is used."
   unset WASM_OPT
 }

@@ -75,6 +75,8 @@ test("progress is the last state of cargo's bar", async (t) => {
   assert.equal(last, ", 4 of 9 compiled");
 });
 
+const INSTALL_BINDGEN = 'until [ "$1" = --root ]; do shift; done; mkdir -p "$2" && cp -R ~/new/bin "$2" && : >"$2/.crates.toml"';
+
 /** Returns a machine whose cargo installs a wasm-bindgen that prints "new". Its cache may hold one that prints `cached`. */
 async function machineWithBindgen(t, cached) {
   const machine = new Machine(t);
@@ -85,7 +87,7 @@ async function machineWithBindgen(t, cached) {
     if (cached) machine.program(name, `echo ${name} ${version} ${cached}`, `${home}/bin`);
   }
   if (cached === "compiled") writeFileSync(machine.path(home, ".crates.toml"), "");
-  machine.recorded("cargo", 'until [ "$1" = --root ]; do shift; done; mkdir -p "$2" && cp -R ~/new/bin "$2" && : >"$2/.crates.toml"');
+  machine.recorded("cargo", INSTALL_BINDGEN);
   return machine;
 }
 
@@ -109,6 +111,17 @@ test("a downloaded wasm-bindgen is kept, and so is a slow one that cannot be rep
   assert.deepEqual(downloaded.calls, []);
 
   const offline = await machineWithBindgen(t, "compiled");
-  offline.program("cargo", "exit 101");
+  offline.recorded("cargo", "exit 101");
   assert.equal(await chosenBindgen(offline), "compiled");
+  const calls = offline.calls;
+  assert.equal(await chosenBindgen(offline), "compiled");
+  assert.deepEqual(offline.calls, calls, "the next command does not wait for cargo again");
+});
+
+test("a wasm-bindgen that only compiles with its lock file is optimized too, and compiled once", async (t) => {
+  const machine = await machineWithBindgen(t, null);
+  machine.recorded("cargo", `case "$*" in *--locked*) ;; *) exit 101 ;; esac\n${INSTALL_BINDGEN}`);
+  assert.deepEqual([await chosenBindgen(machine), await chosenBindgen(machine)], ["new", "new"]);
+  assert.equal(machine.calls.length, 2);
+  assert.match(machine.calls[1], /walrus\.opt-level=1/);
 });

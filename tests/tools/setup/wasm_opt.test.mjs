@@ -1,7 +1,7 @@
 // Which wasm-opt ./dev chooses, and when its results are reused.
 
 import assert from "node:assert/strict";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { Machine } from "./machine.mjs";
@@ -44,9 +44,18 @@ test("without the release, conda-forge's build is installed once", async (t) => 
 test("npm's is the fallback, and no other version is used", async (t) => {
   const machine = new Machine(t);
   machine.program("wasm-opt", `echo wasm-opt version ${VERSION + 1} installed`);
-  assert.equal(await chosen(machine), "npm");
   addConda(machine, VERSION + 1);
   assert.equal(await chosen(machine), "npm");
+});
+
+test("a failed download is tried again only after a day", async (t) => {
+  const machine = new Machine(t);
+  assert.equal(await chosen(machine), "npm");
+  addConda(machine, VERSION);
+  assert.equal(await chosen(machine), "npm");
+  const yesterday = new Date(Date.now() - 25 * 3_600_000);
+  utimesSync(machine.path(`.cache/raftglass/.failed-binaryen-${VERSION}`), yesterday, yesterday);
+  assert.equal(await chosen(machine), "conda");
 });
 
 test("a result is reused only for the same version", async (t) => {
