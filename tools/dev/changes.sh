@@ -1,4 +1,4 @@
-# Finds the packages that `./dev check` has to test.
+# Finds the code that `./dev check` has to test.
 # shellcheck shell=bash
 
 # Prints the commit that local work is based on: the last one shared with the upstream branch or with origin, else HEAD.
@@ -21,4 +21,10 @@ affected_packages() {
       cargo tree --locked --workspace --edges normal --prefix none --invert "raftglass-${folder#crates/}"
     done
   } | cut -d' ' -f1 | sort -u
+}
+
+# affects_web_app FILES: succeeds unless all of the files are docs, or tests that are not compiled for wasm32. The web app uses
+# every crate, and includes files from www/.
+affects_web_app() {
+  grep -qvE '^([^/]+\.md$|docs/|tests/(native|page)/|crates/[^/]+/tests/)' <<<"$1"
 }

@@ -322,8 +322,7 @@ check() {
   QUICK=yes PACKAGES=()
   for package in $(affected_packages "$files"); do PACKAGES+=("--package=$package"); done
   say "Changes since $(git rev-parse --short "$base") affect: ${PACKAGES[*]#--package=}"
-  # The web app uses every crate, and compiles only for wasm32. Cargo skips it if none of its inputs has changed.
-  round no format clippy clippy-wasm native
+  if affects_web_app "$files"; then round no format clippy clippy-wasm native; else round no format clippy native; fi
 }
 
 test_all() {

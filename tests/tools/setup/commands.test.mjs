@@ -1,27 +1,38 @@
 // The cargo commands that `./dev check` and `./dev install` run.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { Machine } from "./machine.mjs";
 
-for (const file of ["crates/view/src/stage.rs", "crates/text/locales/zh-Hans.po", "src/lessons.rs", "Cargo.lock"]) {
-  test(`after a change to ${file}, ./dev check compiles the web app`, async (t) => {
-    const machine = new Machine(t);
-    machine.program("git", "echo 1234567");
-    machine.recorded("cargo");
-    const { status, output } = await machine.run(`
-      . tools/dev/changes.sh
-      changed_files() { echo ${file}; }
-      need_rust() { :; }
-      need_system_packages() { :; }
-      run_native() { echo "test result: ok. 1 passed; 0 failed"; }
-      check`, { CARGO_TARGET_DIR: machine.home });
-    assert.equal(status, 0, output);
-    assert.match(machine.calls.join("\n"), /^cargo clippy .*--target wasm32-unknown-unknown .*--features page/m);
-  });
+/** Returns whether `./dev check` compiles the web app after a change to these files. */
+async function compilesWebApp(t, files) {
+  const machine = new Machine(t);
+  machine.program("git", "echo 1234567");
+  machine.recorded("cargo");
+  const { status, output } = await machine.run(`
+    . tools/dev/changes.sh
+    changed_files() { printf '%s\\n' ${files}; }
+    need_rust() { :; }
+    need_system_packages() { :; }
+    run_native() { echo "test result: ok. 1 passed; 0 failed"; }
+    check`, { CARGO_TARGET_DIR: machine.home });
+  assert.equal(status, 0, output);
+  return /^cargo clippy .*--target wasm32-unknown-unknown .*--features page/m.test(machine.calls.join("\n"));
 }
 
+test("./dev check compiles the web app after any change that can affect it", async (t) => {
+  for (const file of ["crates/view/src/stage.rs", "crates/text/locales/zh-Hans.po", "src/lessons.rs", "tests/wasm/web.rs", "Cargo.lock"]) {
+    assert.ok(await compilesWebApp(t, `README.md ${file}`), file);
+  }
+});
+
+test("./dev check needs no wasm32 compiler for docs and other tests", async (t) => {
+  assert.ok(!await compilesWebApp(t, "README.md docs/dev/tests.md tests/native/cli.rs crates/raft/tests/main.rs tests/page/a.test.mjs"));
+});
+
 test("./dev install uses its own profile, unless the user chooses one", async (t) => {
+  assert.match(readFileSync("Cargo.toml", "utf8"), /^\[profile\.local-install\]$/m);
   for (const [options, expected] of [
     ["--root here", "--profile local-install --root here"],
     ["--debug", "--debug"],
