@@ -56,4 +56,4 @@ jobs:
           rustup toolchain install "$version" --profile minimal --target wasm32-unknown-unknown --no-self-update
           echo "RUSTUP_TOOLCHAIN=$version" >>"$GITHUB_ENV"
       - run: cargo check --locked --workspace --all-features
-      - run: cargo check --locked --package raftglass --target wasm32-unknown-unknown --features split,api,npm_cli
+      - run: cargo check --locked --package raftglass --target wasm32-unknown-unknown --features split,api,npm_cli,learn_pages

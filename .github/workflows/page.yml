@@ -13,7 +13,7 @@ concurrency:
   group: page
 
 jobs:
-  # The quick round and the functional page tests run in parallel with the build, and must pass before the site is published.
+  # The quick round and the functional page tests run in parallel with the build. If they fail, the site is not published.
   test:
     if: vars.RAFTGLASS_TESTS == 'true'
     uses: ./.github/workflows/test.yml

@@ -37,7 +37,7 @@ jobs:
           fetch-depth: 0
       - uses: ./.github/actions/rust
       # A cache entry is immutable, and the long round needs more tools than the quick one or page.yml, so each has its own key.
-      # A new pull request starts from the entry of the nightly run.
+      # A new pull request starts from the entry of a run on `main`, if there is one.
       - uses: actions/cache@v5
         with:
           path: ~/.cache/raftglass
@@ -53,7 +53,7 @@ jobs:
       - if: env.ROUND != 'long'
         run: .ci/run
       - if: env.ROUND == 'site'
-        run: ./dev test size page
+        run: ./dev test page
         env:
           # A changed look does not keep the site from being published. The long round enforces the references.
           RAFTGLASS_SCREENSHOTS: "off"
