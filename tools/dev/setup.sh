@@ -158,9 +158,10 @@ need_wasm_bindgen() {
   local version crate options=(--no-default-features --config 'profile.release.panic="abort"')
   version=$(wasm_bindgen_version)
   [ -n "$version" ] || give_up "Cargo.lock names no wasm-bindgen: is it this repository's?"
-  # Every reload waits for wasm-bindgen, which spends its time in these crates.
-  for crate in walrus wasmparser wasm-encoder wasm-bindgen-cli-support; do
-    options+=(--config "profile.release.package.$crate.opt-level=1")
+  # Every reload waits for wasm-bindgen, which spends its time in these crates. At level 1, they would reuse the unoptimized
+  # generic functions of their dependencies.
+  for crate in walrus wasmparser wasm-encoder wasm-bindgen-cli-support leb128fmt rustc-demangle; do
+    options+=(--config "profile.release.package.$crate.opt-level=2")
   done
   # The runner is asked for: an older clone may have built the rest without it.
   cached_tool wasm-bindgen-cli "$version" wasm-bindgen-test-runner "2 minutes" "${options[@]}"

@@ -101,7 +101,7 @@ test("wasm-bindgen is compiled once with optimized crates, also in place of a ca
     const machine = await machineWithBindgen(t, cached);
     assert.deepEqual([await chosenBindgen(machine), await chosenBindgen(machine)], ["new", "new"]);
     assert.equal(machine.calls.length, 1);
-    assert.match(machine.calls[0], /--config profile\.release\.package\.walrus\.opt-level=1/);
+    assert.match(machine.calls[0], /--config profile\.release\.package\.walrus\.opt-level=2/);
   }
 });
 
@@ -123,5 +123,5 @@ test("a wasm-bindgen that only compiles with its lock file is optimized too, and
   machine.recorded("cargo", `case "$*" in *--locked*) ;; *) exit 101 ;; esac\n${INSTALL_BINDGEN}`);
   assert.deepEqual([await chosenBindgen(machine), await chosenBindgen(machine)], ["new", "new"]);
   assert.equal(machine.calls.length, 2);
-  assert.match(machine.calls[1], /walrus\.opt-level=1/);
+  assert.match(machine.calls[1], /walrus\.opt-level=2/);
 });
