@@ -102,6 +102,8 @@ serve_page() {
   quietly for_wasm cargo build "${DEV_BUILD[@]}" --bin raftglass ||
     give_up "The page could not be built; the compiler's message is above."
   choose_wasm_compiler
+  WASM_BINDGEN=$(command -v wasm-bindgen)
+  export WASM_BINDGEN PATH=$PWD/tools/dev/serve:$PATH
   tell_address "$port" &
   # In this process's place, so that who ends the one ends the other.
   exec "${TRUNK[@]}" serve --log warn --address 127.0.0.1 --port "$port" --dist "$(target_folder)/served"

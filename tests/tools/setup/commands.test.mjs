@@ -1,4 +1,4 @@
-// The cargo commands that `./dev check` and `./dev install` run.
+// The programs that `./dev check`, `./dev install` and `./dev serve` run.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -43,5 +43,26 @@ test("./dev install uses its own profile, unless the user chooses one", async (t
     machine.recorded("cargo");
     await machine.run(`. tools/dev/install.sh; build_page() { :; }; install_cli ${options}`);
     assert.deepEqual(machine.calls.map((call) => call.split("--force ")[1]), [expected]);
+  }
+});
+
+test("./dev serve binds again only if the module, the options or the last result have changed", async (t) => {
+  const machine = new Machine(t);
+  machine.recorded("binder", "cd; grep -q valid app.wasm && mkdir -p out && cp app.wasm out/app_bg.wasm && echo glue >out/app.js");
+  for (const [change, options, binds, status] of [
+    ["echo valid 1 >app.wasm", "", true, 0],
+    [":", "", false, 0],
+    ["echo valid 2 >app.wasm", "", true, 0],
+    ["echo other >out/app_bg.wasm", "", true, 0],
+    ["rm -r out", "", true, 0],
+    [":", "--debug", true, 0],
+    [":", "--debug", false, 0],
+    ["echo broken >app.wasm", "--debug", true, 1],
+    [":", "--debug", true, 1],
+  ]) {
+    const before = machine.calls.length;
+    const command = `(cd; ${change}); tools/dev/serve/wasm-bindgen "--out-dir=$HOME/out" ~/app.wasm ${options}`;
+    const result = await machine.run(command, { WASM_BINDGEN: "binder" });
+    assert.deepEqual([machine.calls.length > before, result.status], [binds, status], command);
   }
 });
