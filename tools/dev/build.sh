@@ -27,7 +27,7 @@ build_parts() {
 
 build_page() {
   need_build
-  say "Building the web app: about 10 minutes the first time."
+  say "Building the web app: about 7 minutes the first time."
   quietly build_site || give_up "The web app could not be built; the message is above."
   say "The site is in dist/: put that folder on any static host."
 }
@@ -96,7 +96,7 @@ serve_page() {
   rm -f "$FAILED_LOCK"
   try_page_modules
   need_serve
-  say "Building the web app: about 2 minutes the first time, seconds after a change."
+  say "Building the web app: about 3 minutes the first time, seconds after a change."
   fetch_crates
   # trunk finds this build complete, so it prints only the compiler's messages about later changes.
   quietly for_wasm cargo build "${DEV_BUILD[@]}" --bin raftglass ||
