@@ -61,4 +61,5 @@ const observer = new MutationObserver((records) => {
   // What was done here is no news.
   observer.takeRecords();
 });
-observer.observe(document.body, { subtree: true, childList: true, characterData: true });
+// This module is async, so the body may not exist yet.
+observer.observe(document.documentElement, { subtree: true, childList: true, characterData: true });

@@ -1,11 +1,13 @@
 // A page that the browser translates: it puts elements of its own in the place of texts, and the page goes on changing.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { settled } from "../harness/activity.mjs";
 import { leaderOf } from "../harness/cluster.mjs";
 import { passing } from "../harness/frames.mjs";
 import { openCluster } from "../harness/open.mjs";
+import { builtPath, DIST } from "../harness/server.mjs";
 import { soon } from "../harness/soon.mjs";
 
 /** What Chromium's translator does to each text that it may translate. Here capitals are the other language. */
@@ -31,9 +33,26 @@ function original(said) {
 
 const sentence = (page) => page.locator(".narration").innerText();
 
-for (const [form, query] of [["whole", ""], ["embedded", "&embed&panels=details;logs"]]) {
+/** For the server: a script in the head holds back the page's body until `translated.js` has run, as a slow connection can. */
+function withLateBody() {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  const script = (body) => ({ headers: { "content-type": "text/javascript" }, body });
+  return (file) => {
+    if (file === "") {
+      const scripts = '<script type="module" async src="watch.js"></script><script src="block.js"></script>';
+      const body = readFileSync(`${DIST}index.html`, "utf8").replace("</head>", `${scripts}</head>`);
+      return { headers: { "content-type": "text/html; charset=utf-8" }, body };
+    }
+    if (file === "watch.js") return script(`import("./${builtPath("translated.js")}").finally(() => fetch("release"));`);
+    if (file === "release") release();
+    if (file === "release" || file === "block.js") return released.then(() => script(""));
+  };
+}
+
+for (const [form, query, respondInstead] of [["whole", ""], ["embedded", "&embed&panels=details;logs"], ["slowly loaded", "", withLateBody()]]) {
   test(`the ${form} page says what is so after it was translated`, async (t) => {
-    const { page, cluster } = await openCluster(t, { query: `?speed=10&seed=131${query}` });
+    const { page, cluster } = await openCluster(t, { query: `?speed=10&seed=131${query}`, respondInstead });
     const { id } = await cluster.leader();
     await soon(() => sentence(page), new RegExp(`${id} is leader`), passing(page));
     await page.evaluate(translate);
