@@ -2,7 +2,6 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { settled } from "../harness/activity.mjs";
 import { collisions } from "../harness/collisions.mjs";
 import { fontsAreThere, withTestFonts } from "../harness/fonts.mjs";
 import { advance, browserFrames } from "../harness/frames.mjs";
@@ -43,12 +42,8 @@ for (const servers of [3, 5, 9]) {
         const faults = Array.from({ length: (servers - 1) / 2 }, (_, number) => FAULTS[random(FAULTS.length)].replace("#", 2 * number + 2));
         const commands = Array.from({ length: random(12) }, (_, number) => `propose S1 "set x ${number * 13}"`);
         const script = [`raftglass servers=${servers} seed=${random(1000)}`, "elect S1", ...commands, "wait 100ms", ...faults, 'propose S1 "incr x"'].join("\n");
-        const { page } = await openStage(t, `${after(script)}&lang=${lang}&speed=1/10`, { viewport: { width: width + 8, height } }, { respondInstead: withTestFonts });
+        const { page } = await openStage(t, `${after(script)}&lang=${lang}&speed=1/10`, { viewport: { width, height } }, { respondInstead: withTestFonts });
         await fontsAreThere(page);
-        // The logs measure their letters when their size changes. Unlike a user's fonts, ours may arrive after the first time.
-        await page.setViewportSize({ width, height });
-        await browserFrames(page, 2);
-        await settled(page);
         await page.locator(".transport .play").click();
         const [found, seen] = [[], { clients: 0, reasons: 0 }];
         for (let moment = 0; moment < MOMENTS; moment += 1) {
