@@ -10,6 +10,8 @@ mod faults;
 mod invalid_connections;
 mod load;
 mod lost_disks;
+#[cfg(unix)]
+mod open_files;
 mod process;
 mod protocol_helpers;
 #[path = "../released/server.rs"]

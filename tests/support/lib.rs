@@ -6,6 +6,8 @@
 #[cfg(feature = "tcp")]
 pub mod elections;
 pub mod history;
+#[cfg(all(feature = "tcp", unix))]
+mod open_files;
 #[cfg(feature = "tcp")]
 pub mod proxy;
 pub mod seeds;

@@ -6,13 +6,15 @@ use std::mem;
 use std::net::{Shutdown, SocketAddr, TcpListener, TcpStream};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Condvar, Mutex};
-use std::thread;
+use std::thread::{self, JoinHandle};
 
 /// A proxy that forwards connections to a target address, in both directions.
 pub struct Proxy {
     /// The address on which the proxy listens.
     pub address: SocketAddr,
     state: Arc<ProxyState>,
+    /// The thread that accepts connections, if dropping the proxy ends it.
+    listener_to_close: Option<JoinHandle<()>>,
 }
 
 struct ProxyState {
@@ -23,11 +25,22 @@ struct ProxyState {
     dropping: AtomicBool,
     has_dropped: AtomicBool,
     resumed: Condvar,
+    is_closed: AtomicBool,
 }
 
 impl Proxy {
-    /// Starts a proxy without a target, on a free port.
+    /// Starts a proxy without a target, on a free port. It keeps the port until the process exits, because a
+    /// server that outlives its test would otherwise connect to the test that gets the port next.
     pub fn start() -> Proxy {
+        let mut proxy = Proxy::start_scoped();
+        proxy.listener_to_close = None;
+        proxy
+    }
+
+    /// Starts a proxy that releases its port when it is dropped. Its users must have exited by then.
+    pub fn start_scoped() -> Proxy {
+        #[cfg(unix)]
+        crate::open_files::raise_limit();
         let listener = TcpListener::bind("127.0.0.1:0").expect("a free port");
         let address = listener.local_addr().expect("an address");
         let state = Arc::new(ProxyState {
@@ -36,15 +49,19 @@ impl Proxy {
             dropping: AtomicBool::new(false),
             has_dropped: AtomicBool::new(false),
             resumed: Condvar::new(),
+            is_closed: AtomicBool::new(false),
         });
         let thread_state = state.clone();
-        start("proxy", move || {
+        let accepting = thread::spawn(move || {
             for stream in listener.incoming().flatten() {
+                if thread_state.is_closed.load(Ordering::SeqCst) {
+                    break;
+                }
                 // A connection that cannot be forwarded is closed.
                 let _ = connect(&thread_state, stream);
             }
         });
-        Proxy { address, state }
+        Proxy { address, state, listener_to_close: Some(accepting) }
     }
 
     /// Sets the address to which new connections are forwarded.
@@ -71,6 +88,19 @@ impl Proxy {
     pub fn resume(&self) {
         *self.state.paused.lock().unwrap() = false;
         self.state.resumed.notify_all();
+    }
+}
+
+impl Drop for Proxy {
+    fn drop(&mut self) {
+        let Some(accepting) = self.listener_to_close.take() else { return };
+        self.state.is_closed.store(true, Ordering::SeqCst);
+        // Paused connections would never notice that their ends have closed.
+        self.resume();
+        // Only a connection wakes the thread.
+        if TcpStream::connect(self.address).is_ok() {
+            let _ = accepting.join();
+        }
     }
 }
 

@@ -17,6 +17,7 @@ const SHORT_ELECTION_TIMEOUT: &str = "250..500";
 /// A cluster of server processes, numbered from 1.
 pub struct Cluster {
     data: PathBuf,
+    /// Declared before the proxies, so that the servers are killed before those release their ports.
     running: BTreeMap<usize, Process>,
     /// Proxies between servers, keyed by sender and receiver.
     links: BTreeMap<(usize, usize), Proxy>,
@@ -62,8 +63,8 @@ impl Cluster {
         let mut cluster = Cluster {
             data,
             running: BTreeMap::new(),
-            links: pairs.filter(|(from, to)| from != to).map(|pair| (pair, Proxy::start())).collect(),
-            client_proxies: (1..=size).map(|_| Proxy::start()).collect(),
+            links: pairs.filter(|(from, to)| from != to).map(|pair| (pair, Proxy::start_scoped())).collect(),
+            client_proxies: (1..=size).map(|_| Proxy::start_scoped()).collect(),
             restarts: 0,
             election_timeout,
         };
