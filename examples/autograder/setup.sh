@@ -51,7 +51,7 @@ trap 'rm -rf "$temporary"' EXIT
 apt-get update
 # The grader itself needs Python.
 install_packages python3
-for language in "${languages[@]}"; do
+for language in ${languages[@]+"${languages[@]}"}; do
   case $language in
     javascript) install_node ;;
     go) install_packages golang-go ;;
