@@ -61,8 +61,7 @@ download_chromium() {
   [ -n "$version" ] ||
     version=$(node -p 'require("./node_modules/playwright-core/browsers.json").browsers.find(({ name }) => name === "chromium").browserVersion')
   if ! compgen -G "$CACHE/chrome-$version/*/*" >/dev/null; then
-    need_cache
-    say "No suitable Chromium with a matching driver is installed. Downloading Chrome for Testing $version: once per machine."
+    say "No suitable Chromium with a matching driver is installed, so Chrome for Testing is used."
   fi
   download_chromium_part CHROMIUM chrome "$version"
   download_chromium_part CHROMEDRIVER chromedriver "$version"
@@ -73,8 +72,12 @@ download_chromium() {
 download_chromium_part() {
   local variable=$1 part=$2 version=$3 program libraries
   [ -z "${!variable:-}" ] || return 0
+  if ! compgen -G "$CACHE/chrome-$version/$part/*/*" >/dev/null; then
+    need_cache
+    say "Downloading $part $version: once per machine."
+  fi
   program=$(node tools/dev/download-chrome.mjs "$part" "$version" "$CACHE/chrome-$version") ||
-    give_up "$part $version could not be downloaded. Check the connection and try again, or do one of these:" \
+    give_up "$part $version could not be downloaded. Check the connection and HTTPS_PROXY, or do one of these:" \
       "set RAFTGLASS_CHROME_MIRROR to a mirror of Chrome for Testing" \
       "set CHROMIUM and CHROMEDRIVER to a browser and a driver of the same version"
   # A server or WSL lacks the libraries of a desktop.

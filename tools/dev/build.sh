@@ -4,7 +4,10 @@
 # trunk asks cargo to stay offline as it does itself, so what Cargo.lock names is fetched before: for wasm32, and for this
 # machine, where procedural macros and build scripts run.
 fetch_crates() {
-  for_wasm cargo fetch --quiet --locked --target "$WASM" --target "$(host_machine)" || give_up "cargo could not fetch what Cargo.lock names."
+  local fetch=(for_wasm cargo fetch --quiet --locked --target "$WASM" --target "$(host_machine)")
+  "${fetch[@]}" --offline 2>/dev/null && return
+  say "Downloading the crates of Cargo.lock: a few seconds."
+  "${fetch[@]}" || give_up "cargo could not fetch what Cargo.lock names."
 }
 
 # What goes before `trunk`: it fails on NO_COLOR=1, and has no helper of its own to download.
@@ -89,7 +92,7 @@ serve_page() {
   case $port in
     '' | *[!0-9]*) give_up "./dev serve takes a port's number, not \`$port\`." ;;
   esac
-  if (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then
+  if is_listening "$port"; then
     give_up "Something is already served at http://127.0.0.1:$port. Stop it, or name another port:" "./dev serve $((port + 1))"
   fi
   need_wasm
@@ -111,7 +114,7 @@ serve_page() {
 
 # Says where the page is as soon as it is there.
 tell_address() {
-  until answers "$1"; do
+  until is_listening "$1" && answers "$1"; do
     # Since `exec`, this is trunk.
     kill -0 $$ 2>/dev/null || return
     sleep 0.2

@@ -52,7 +52,7 @@ install_tool() {
   shift 4
   local home=$CACHE/$crate-$version building=$CACHE/.building-$crate-$version
   download_tool "$crate" "$version" "$program" && return
-  say "Compiling $crate $version, because no download is available: once per machine, about $how_long."
+  say "Compiling $crate $version from source: once per machine, about $how_long."
   if ! quietly build_tool "$crate" "$version" "$building" "$@"; then
     rm -rf "$building"
     give_up "$crate $version could not be built; cargo's message is above." \
@@ -146,7 +146,9 @@ with_lock() {
   # In a subshell, so that the lock goes whatever ends the work.
   local status=0
   (
-    trap 'rm -rf "$lock"' EXIT
+    # Bash 3.2 drops local variables before it runs this trap.
+    held_lock=$lock
+    trap 'rm -rf "$held_lock"' EXIT
     trap 'exit 130' INT TERM
     "$@"
   ) || status=$?

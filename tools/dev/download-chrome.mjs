@@ -14,6 +14,6 @@ try {
   const { executablePath } = await install({ browser, buildId, cacheDir, baseUrl, downloadProgressCallback: "default" });
   console.log(executablePath);
 } catch (error) {
-  console.error(error instanceof Error ? error.message : error);
+  console.error(error instanceof Error ? error.message.replace(/\s*\n\s*(- )?/g, " ") : error);
   process.exitCode = 1;
 }

@@ -31,14 +31,22 @@ archive_of() {
 # prebuilt CRATE VERSION PROGRAM FOLDER: puts the programs of a release into FOLDER/bin, if there is one that holds its
 # checksum and runs on this machine.
 prebuilt() {
-  local version=$2 program=$3 folder=$4 archive file
+  local version=$2 program=$3 folder=$4 archive file error
   archive=$(archive_of "$1" "$version")
-  [ -n "$RELEASES" ] && [ -n "$archive" ] && has curl || return 1
+  [ -n "$RELEASES" ] && [ -n "$archive" ] || return 1
+  say "Downloading $1 $version from $RELEASES: once per machine."
   file=$folder/${archive##*/}
   rm -rf "$folder"
   mkdir -p "$folder/bin"
-  fetch "$archive" "$file" && has_checksum "$file" "$archive" && unpack "$1" "$file" "$folder" &&
-    [ "$(PATH=$folder/bin:$PATH version_of "$program")" = "$version" ] || return 1
+  if ! error=$(fetch "$archive" "$file"); then
+    complain "The download failed: $error"
+    return 1
+  fi
+  has_checksum "$file" "$archive" && unpack "$1" "$file" "$folder" || return 1
+  if [ "$(PATH=$folder/bin:$PATH version_of "$program")" != "$version" ]; then
+    complain "The downloaded $program does not start on this machine, or is not version $version."
+    return 1
+  fi
   rm -f "$file" "$file.sum"
 }
 
@@ -57,14 +65,18 @@ unpack() {
 # from_conda_forge CRATE VERSION PROGRAM FOLDER: installs conda-forge's build, if a client is on the PATH and the build runs here.
 # An environment cannot be moved, so the links in FOLDER/bin mark it as complete.
 from_conda_forge() {
-  local crate=$1 version=$2 program=$3 folder=$4 client
+  local crate=$1 version=$2 program=$3 folder=$4 client log=$CACHE/conda-$1.log
   [ -n "$RELEASES" ] || return 1
   client=$(type -P micromamba || type -P mamba || type -P conda) || return 1
   rm -rf "$folder"
   mkdir -p "$folder/links"
-  if quietly "$client" create --yes --quiet --prefix "$folder/conda" --override-channels --channel conda-forge \
-    "$crate==$version" </dev/null 2>"$CACHE/conda-$crate.log" &&
-    [ "$(version_of "$folder/conda/bin/$program")" = "$version" ]; then
+  say "Downloading $crate $version from conda-forge: once per machine."
+  if ! quietly "$client" create --yes --quiet --prefix "$folder/conda" --override-channels --channel conda-forge \
+    "$crate==$version" </dev/null 2>"$log"; then
+    complain "The download failed: $(conda_error "$log") (see $log)"
+  elif [ "$(version_of "$folder/conda/bin/$program")" != "$version" ]; then
+    complain "The downloaded $program does not start on this machine, or is not version $version."
+  else
     # The programs of its dependencies stay off the PATH.
     (cd "$folder/links" && ln -s "../conda/bin/${program%-test-runner}"* .) && mv "$folder/links" "$folder/bin" && return
   fi
@@ -72,15 +84,28 @@ from_conda_forge() {
   return 1
 }
 
+# conda_error LOG: prints the first line that reports an error, or else the last line.
+conda_error() {
+  grep -im1 error "$1" || grep . "$1" | tail -n 1
+}
+
+# fetch URL FILE: prints the cause of a failure.
 fetch() {
-  curl --silent --fail --location --connect-timeout 5 --max-time 120 --output "$2" "$1"
+  if ! has curl; then
+    echo "curl is not installed."
+    return 1
+  fi
+  curl --silent --show-error --fail --location --connect-timeout 5 --max-time 120 --output "$2" "$1" 2>&1 | sed -n 1p
 }
 
 # has_checksum FILE ADDRESS: whether the file is what the checksum beside it says. trunk's ends in .sha256,
 # wasm-bindgen's in .sha256sum; both begin with the sum.
 has_checksum() {
-  local file=$1 expected
-  fetch "$2.sha256" "$file.sum" || fetch "$2.sha256sum" "$file.sum" || return 1
+  local file=$1 expected error
+  if ! error=$(fetch "$2.sha256" "$file.sum") && ! error=$(fetch "$2.sha256sum" "$file.sum"); then
+    complain "The download of its checksum failed: $error"
+    return 1
+  fi
   read -r expected _ <"$file.sum"
   [ "$expected" = "$(sha256 "$file")" ] && return
   complain "$2 does not match its checksum, so it is not used."

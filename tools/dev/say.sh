@@ -1,6 +1,9 @@
 # What the user reads.
 # shellcheck shell=bash
 
+# Without this, bash continues after Ctrl-C if the interrupted program exits by itself, and takes that for a failure.
+trap 'exit 130' INT
+
 say() {
   printf '\033[1m==>\033[0m %s\n' "$*" | plain_unless_terminal 1
 }

@@ -72,20 +72,29 @@ has_wasm_library() {
 }
 
 add_wasm_target() {
-  has rustup || return 1
+  is_rustups_rustc || return 1
   say "Adding rustup's $WASM target: a few seconds."
-  local output
-  output=$(within 120 rustup target add "$WASM" 2>&1) && has_wasm_library && return
+  local output status=0
+  output=$(within 120 rustup target add "$WASM" 2>&1) || status=$?
+  [ "$status" -eq 0 ] && has_wasm_library && return
+  [ "$status" -ne 143 ] || output="The download did not finish in 2 minutes."
   complain "rustup could not add the target:"
   echo "$output" >&2
   return 1
 }
 
-# within SECONDS COMMAND...: gives up on it after that time, where the system has `timeout`.
-within() {
-  local seconds=$1
-  shift
-  if has timeout; then timeout "$seconds" "$@"; else "$@"; fi
+# Whether `rustup target add` changes the rustc on the PATH. Homebrew's, for example, often comes before rustup's.
+is_rustups_rustc() {
+  has rustup && [ "$(rustc --print sysroot 2>/dev/null)/bin/rustc" -ef "$(rustup which rustc 2>/dev/null)" ]
+}
+
+give_up_without_wasm() {
+  if is_rustups_rustc; then
+    give_up "There is no $WASM library for this Rust. Add it and try again:" "rustup target add $WASM"
+  fi
+  give_up "$(command -v rustc || echo rustc) has no $WASM library, and is not rustup's, so rustup cannot add one." \
+    "Install Rust from https://rustup.rs if you have not, put it first on your PATH, and try again:" \
+    "export PATH=\"${CARGO_HOME:-$HOME/.cargo}/bin:\$PATH\""
 }
 
 # Debian's rustc-web with the library's source: cargo then builds the library as part of the page.
@@ -94,8 +103,7 @@ need_debian_wasm() {
   if ! has_debian_wasm; then
     # These packages conflict with Debian's rustc, cargo and rustup. The subshell lets the advice follow apt's refusal.
     (apt_install "Debian's Rust for wasm32" "about 2 minutes, 600 MB on disk" \
-      rustc-web cargo-web rust-web-src rust-web-llvm rust-web-clippy lld-22) ||
-      give_up "There is no $WASM library for this Rust. Add it and try again:" "rustup target add $WASM"
+      rustc-web cargo-web rust-web-src rust-web-llvm rust-web-clippy lld-22) || give_up_without_wasm
   fi
   # A folder with these programs alone, to go before rustup's on the PATH without changing anybody's rustup.
   mkdir -p "$DEBIAN_RUST"

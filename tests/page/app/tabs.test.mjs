@@ -12,7 +12,7 @@ import { clearedBanner, removeKeys } from "../harness/storage.mjs";
 const HOST = "raftglass.example";
 const QUERY = "?speed=10&seed=91";
 
-const launched = launchChromium([`--host-resolver-rules=MAP ${HOST} 127.0.0.1`], ["--disable-back-forward-cache"]);
+const launched = launchChromium([`--host-resolver-rules=MAP ${HOST} 127.0.0.1`, "--no-proxy-server"], ["--disable-back-forward-cache"]);
 after(async () => (await launched).close());
 
 /** Opens the page as `openCluster` does, from a host that is neither https nor the reader's own machine. */

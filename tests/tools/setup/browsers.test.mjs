@@ -25,7 +25,8 @@ function archive(browser, buildId) {
 async function setUp(t, { distribution = "", installed = {}, user = 0 } = {}) {
   const mirror = { downloads: [], missing: "" };
   const server = createServer(({ url }, response) => {
-    const [, version, platform, file] = url.split("/");
+    // As a proxy, it gets whole URLs.
+    const [version, platform, file] = url.split("/").slice(-3);
     const part = file.replace(`-${platform}.zip`, "");
     if (part === mirror.missing) return response.writeHead(404).end();
     mirror.downloads.push(part);
@@ -46,7 +47,8 @@ async function setUp(t, { distribution = "", installed = {}, user = 0 } = {}) {
     need_chromium
     need_chromium
     echo "$("$CHROMIUM"), $("$CHROMEDRIVER"), $("\${CHROMIUM_HEADLESS_SHELL:-$CHROMIUM}")"`;
-  const select = (variables) => machine.run(commands, { RAFTGLASS_CHROME_MIRROR: `http://127.0.0.1:${server.address().port}`, ...variables });
+  mirror.url = `http://127.0.0.1:${server.address().port}`;
+  const select = (variables) => machine.run(commands, { RAFTGLASS_CHROME_MIRROR: mirror.url, ...variables });
   return { machine, mirror, select };
 }
 
@@ -95,8 +97,16 @@ test("a failed download says what to do, and the next attempt fetches only the r
   assert.equal(status, 1);
   assert.match(output, /404.*chromedriver \S+ could not be downloaded.*RAFTGLASS_CHROME_MIRROR/s);
   mirror.missing = "";
-  assert.match((await select()).last, DOWNLOADED);
+  const second = await select();
+  assert.match(second.last, DOWNLOADED);
+  assert.deepEqual(second.output.match(/(?<===> Downloading )\S+/g), ["chromedriver", "chrome-headless-shell"]);
   assert.deepEqual(mirror.downloads, ["chrome", "chromedriver", "chrome-headless-shell"]);
+});
+
+test("the download uses the proxy", async (t) => {
+  const { mirror, select } = await setUp(t);
+  const { last, output } = await select({ RAFTGLASS_CHROME_MIRROR: "http://downloads.invalid", http_proxy: mirror.url });
+  assert.match(last, DOWNLOADED, output);
 });
 
 test("the browser in CHROMIUM is kept, and gets the driver of its version", async (t) => {

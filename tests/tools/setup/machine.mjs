@@ -1,6 +1,7 @@
 // A machine for the set-up of ./dev, with only basic programs and those that a test adds.
 
-import { execFile, execFileSync } from "node:child_process";
+import { execFile, execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
@@ -9,7 +10,7 @@ import { fileURLToPath } from "node:url";
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 const BASIC = "awk bash cat chmod cksum cmp cp curl cut dirname env find grep gzip head ln mkdir mktemp mv paste rm sed sha256sum shasum sleep sort tail tar tee tr uname";
 const BASIC_PATHS = execFileSync("bash", ["-c", `type -P ${BASIC} || true`], { encoding: "utf8" }).trim().split("\n");
-const SOURCES = "say progress prebuilt cache packages setup npm browsers build steps times hook suites";
+const SOURCES = "say progress network prebuilt cache packages setup npm browsers build steps times hook suites";
 
 export class Machine {
   constructor(t) {
@@ -43,12 +44,31 @@ export class Machine {
 
   /** Runs shell commands with the functions of ./dev. `last` is the last line of standard output. */
   run(commands, variables = {}) {
-    const script = `set -euo pipefail; for part in ${SOURCES}; do . tools/dev/$part.sh; done\n${commands}`;
-    const env = { HOME: this.home, PATH: this.path("bin"), ...variables };
     return new Promise((resolve) => {
-      execFile("bash", ["--norc", "-c", script], { cwd: ROOT, env }, (error, stdout, stderr) => {
+      execFile("bash", bashArguments(commands), this.#options(variables), (error, stdout, stderr) => {
         resolve({ status: error?.code ?? 0, output: stdout + stderr, last: stdout.trim().split("\n").at(-1) });
       });
     });
   }
+
+  /** Runs shell commands, and presses Ctrl-C as soon as their output matches `pattern`. */
+  async interrupt(commands, pattern, variables = {}) {
+    const shell = spawn("bash", bashArguments(`exec 2>&1; ${commands}`), { ...this.#options(variables), detached: true });
+    let output = "";
+    shell.stdout.on("data", (chunk) => {
+      const hasMatched = pattern.test(output);
+      output += chunk;
+      if (!hasMatched && pattern.test(output)) process.kill(-shell.pid, "SIGINT");
+    });
+    const [status] = await once(shell, "close");
+    return { status, output };
+  }
+
+  #options(variables) {
+    return { cwd: ROOT, env: { HOME: this.home, PATH: this.path("bin"), ...variables } };
+  }
+}
+
+function bashArguments(commands) {
+  return ["--norc", "-c", `set -euo pipefail; for part in ${SOURCES}; do . tools/dev/$part.sh; done\n${commands}`];
 }

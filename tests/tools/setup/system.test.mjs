@@ -1,16 +1,20 @@
 // The set-up removes nothing from the system, asks for a password only at its start, and reports an unusable cache.
 
 import assert from "node:assert/strict";
-import { readlinkSync, rmSync } from "node:fs";
+import { readdirSync, readlinkSync, rmSync } from "node:fs";
 import { test } from "node:test";
 import { Machine } from "./machine.mjs";
 
 /** A Debian machine whose rustup cannot download the wasm32 target. */
 function withoutTarget(t) {
   const machine = new Machine(t);
-  for (const name of ["cargo", "cc", "rustc"]) machine.program(name, "");
+  for (const name of ["cargo", "cc"]) machine.program(name, "");
+  machine.program("rustc", 'echo "$HOME"');
   machine.program("id", "echo 0");
-  machine.program("rustup", '[ "$1" != target ] || { echo "error: could not download file" >&2; exit 1; }');
+  machine.program("rustup", `case $1 in
+    which) echo "$HOME/bin/rustc" ;;
+    target) echo "error: could not download file" >&2; exit 1 ;;
+  esac`);
   machine.recorded("apt-get");
   return machine;
 }
@@ -37,6 +41,30 @@ test("apt removes no conflicting package, and the error names the cause and the 
   const { status, output } = await machine.run("need_wasm");
   assert.deepEqual([status, machine.calls], [1, []]);
   for (const part of [/could not download file/, /remove is disabled/, /rustup target add wasm32/]) assert.match(output, part);
+});
+
+test("a rustc that is not rustup's is named, with the remedy", async (t) => {
+  for (const hasRustup of [true, false]) {
+    const machine = withoutTarget(t);
+    const rustc = machine.program("rustc", 'echo "$HOME/homebrew"', "homebrew/bin");
+    const PATH = `${machine.path("homebrew/bin")}:${machine.path("bin")}`;
+    if (!hasRustup) rmSync(machine.path("bin/rustup"));
+    assert.equal((await machine.run("need_wasm; echo $WASM_COMPILER", { PATH })).last, "debian");
+
+    rmSync(machine.path("bin/apt-get"));
+    const { status, output } = await machine.run("need_wasm", { PATH });
+    assert.equal(status, 1);
+    for (const part of [`${rustc} has no wasm32`, "https://rustup.rs", `export PATH="${machine.path(".cargo/bin")}:$PATH"`]) {
+      assert.ok(output.includes(part), output);
+    }
+    assert.doesNotMatch(output, /rustup target add|Adding rustup's/);
+  }
+});
+
+test("a failed installation releases its lock", async (t) => {
+  const machine = new Machine(t);
+  const { status, output } = await machine.run("with_lock tool give_up 'No space.'");
+  assert.deepEqual([status, output, readdirSync(machine.path(".cache/raftglass"))], [1, "==> No space.\n", []]);
 });
 
 test("the command that is suggested to an administrator removes nothing either", async (t) => {
