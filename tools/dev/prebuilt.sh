@@ -71,7 +71,7 @@ from_conda_forge() {
   rm -rf "$folder"
   mkdir -p "$folder/links"
   say "Downloading $crate $version from conda-forge: once per machine."
-  if ! quietly "$client" create --yes --quiet --prefix "$folder/conda" --override-channels --channel conda-forge \
+  if ! quietly "$client" create --yes --prefix "$folder/conda" --override-channels --channel conda-forge \
     "$crate==$version" </dev/null 2>"$log"; then
     complain "The download failed: $(conda_error "$log") (see $log)"
   elif [ "$(version_of "$folder/conda/bin/$program")" != "$version" ]; then
@@ -84,9 +84,9 @@ from_conda_forge() {
   return 1
 }
 
-# conda_error LOG: prints the first line that reports an error, or else the last line.
+# conda_error LOG: prints the first line that reports an error, or else the last line. With `--quiet`, micromamba prints neither.
 conda_error() {
-  grep -im1 error "$1" || grep . "$1" | tail -n 1
+  { grep -im1 error "$1" || grep . "$1" | tail -n 1; } | tr -s ' '
 }
 
 # fetch URL FILE: prints the cause of a failure.
