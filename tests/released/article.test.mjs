@@ -1,4 +1,4 @@
-// The scripts and anchors of the article in 0.6.0 to 0.8.0, which other pages may embed or link to.
+// The scripts and anchors of the article in 0.6.0 to 0.9.0, which other pages may embed or link to.
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
@@ -8,7 +8,7 @@ import { DIST } from "../page/harness/server.mjs";
 import { cases, text } from "./harness/outcome.mjs";
 
 const ANCHORS = "word typed one-server majority election who-may-win partition repair disk your-word reload pause limits lost-majority fsync".split(" ")
-  .concat("first-cluster", "questions", "playground", "overlap", "two-majorities");
+  .concat("first-cluster", "questions", "playground", "overlap", "two-majorities", "longest-log");
 
 test("the article's released scripts keep their URLs and contents", async () => {
   for (const [path, hash] of Object.entries(JSON.parse(await text("article_scripts.json")))) {
@@ -20,8 +20,17 @@ test("the article's released scripts keep their URLs and contents", async () => 
 test("the scripts in figures/ keep their URLs", async () => {
   for (const language of ["", "zh/"]) {
     const files = await cases(`figures/article/${language}`, /\.raft$/);
-    assert.equal(files.length, 4);
+    assert.equal(files.length, 5);
     assert.deepEqual(files.map((file) => `learn/raft/figures/${language}${file}`).filter((path) => !existsSync(DIST + path)), []);
+  }
+});
+
+test("the figure on the longest log keeps its goal", async () => {
+  const conditions = (script) => [...script.matchAll(/^goal ".*?" when (.*)$/gm)].map(([, condition]) => condition);
+  for (const file of ["longest-log.raft", "zh/longest-log.raft"]) {
+    const released = conditions(await text(`figures/article/${file}`));
+    assert.equal(released.length, 1);
+    assert.deepEqual(conditions(readFileSync(`${DIST}learn/raft/figures/${file}`, "utf8")), released, file);
   }
 });
 

@@ -1,4 +1,4 @@
-//! The playable figures of releases 0.7.0 and 0.8.0, with the runs of their solutions and the result codes of readers.
+//! The playable figures of releases 0.7.0 to 0.9.0, with the runs of their solutions and the result codes of readers.
 
 use raftglass::run::student_result::check;
 use raftglass::script::{Script, run};
@@ -14,7 +14,7 @@ fn load(path: &str) -> Script {
 #[test]
 fn solutions_keep_their_digests() {
     let lines = include_str!("figures/digests.tsv").lines();
-    assert_eq!(lines.clone().count(), 26);
+    assert_eq!(lines.clone().count(), 28);
     for line in lines {
         let (path, digest) = line.split_once('\t').unwrap();
         assert_eq!(run(&load(path)).unwrap().digest().to_string(), digest, "{path}");

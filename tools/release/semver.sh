@@ -5,7 +5,7 @@
 RELEASED_COMMITS=(
   e872fd2:serde 732b579:serde d56feac:serde
   'becd950:serde,json,tracing' '3784daf0:serde,json,tracing' '3181b768:serde,json,tracing' 'd7fb2752:serde,json,tracing'
-  'a8ed881d:serde,json,tracing' '3ff93104:serde,json,tracing' '425001d5:serde,json,tracing'
+  'a8ed881d:serde,json,tracing' '3ff93104:serde,json,tracing' '425001d5:serde,json,tracing' 'b45517db:serde,json,tracing'
 )
 
 need_released_commits() {

@@ -90,3 +90,17 @@ fn ambiguous_traces(ambiguity: trace::Ambiguity, judgement: trace::Judgement) {
     is::<Option<trace::SkipReason>>(judgement.doubt_reason);
     use raftglass::trace::SkipReason::{ClockStep, EqualTimes, InferredStart, PossibleSnapshot, PossibleStart, SeveralClocks, TimeUnit};
 }
+
+struct StreamedDirectory;
+impl store::Directory for StreamedDirectory {
+    type Written = ();
+    fn names(&self) -> std::io::Result<Vec<String>> { loop {} }
+    fn read(&self, _: &str) -> std::io::Result<Vec<u8>> { loop {} }
+    fn read_as_stream(&self, _: &str) -> std::io::Result<Box<dyn std::io::BufRead + '_>> { loop {} }
+    fn write(&mut self, _: &str, _: &[u8]) -> std::io::Result<()> { loop {} }
+    fn flush(&mut self, _: ()) -> std::io::Result<()> { loop {} }
+    fn rename(&mut self, _: &str, _: &str) -> std::io::Result<()> { loop {} }
+    fn remove(&mut self, _: &str) -> std::io::Result<()> { loop {} }
+    fn flush_names(&mut self) -> std::io::Result<()> { loop {} }
+}
+fn read_as_stream<'d, D: store::Directory>(directory: &'d D, name: &str) -> std::io::Result<Box<dyn std::io::BufRead + 'd>> { directory.read_as_stream(name) }

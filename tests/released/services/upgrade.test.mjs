@@ -17,6 +17,7 @@ const RELEASES = {
   "0.6.0": buildService("a8ed881d", []),
   "0.7.0": buildService("3ff93104", []),
   "0.8.0": buildService("425001d5", []),
+  "0.9.0": buildService("b45517db", []),
 };
 const { "0.2.0": V2, "0.3.0": V3, "0.4.0": V4 } = RELEASES;
 
