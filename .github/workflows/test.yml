@@ -22,7 +22,7 @@ jobs:
   test:
     # This image has rustup, Node, Go, Java, and a Firefox that is not a snap. ./dev installs the rest.
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ (inputs.round == 'quick' || github.event_name == 'pull_request') && 60 || 180 }}
+    timeout-minutes: ${{ (inputs.round == 'quick' || github.event_name == 'pull_request') && 90 || 180 }}
     permissions:
       contents: read
     env:

@@ -67,7 +67,8 @@ fn page_tests_are_in_feature_folders() {
         let has_feature = PAGE_PARTS.iter().any(|part| test.starts_with(page.join(part)));
         assert!(has_feature, "move {} into one of {PAGE_PARTS:?}", test.display());
     }
-    for slow in include_str!("../page/slow.txt").lines() {
+    for line in include_str!("../page/slow.txt").lines() {
+        let (slow, _reason) = line.split_once(' ').expect("each file in tests/page/slow.txt has its reason");
         assert!(tests.contains(&page.join(slow)), "tests/page/slow.txt lists {slow}, which does not exist");
     }
 }

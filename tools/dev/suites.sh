@@ -22,6 +22,8 @@ SEPARATE_SWEEPS=no
 RELEASE_BUILD=no
 # The packages that `clippy` and `native` cover, as options of cargo.
 PACKAGES=(--workspace)
+# The files that `page` runs, if the command line names any.
+PAGE_FILES=()
 
 # How a step's output is counted: as tests of libtest or node, else the step counts as one.
 kind_of() {
@@ -243,18 +245,35 @@ run_size() { node tools/site/size.mjs "${RAFTGLASS_DIST:-dist}"; }
 
 packages_page() {
   need_chromium || return
-  [ "$QUICK" = yes ] || { need_venv && need_pdftotext && need_pandoc_and_jupyter; }
+  if runs_page_test embedding/figure_slides || runs_page_test embedding/figure_mkdocs; then need_pdftotext || return; fi
+  if runs_page_test embedding/figure_mkdocs; then need_venv || return; fi
+  if runs_page_test embedding/courses; then need_pandoc_and_jupyter; fi
 }
 set_up_page() {
   need_node_modules || return
-  [ "$QUICK" = yes ] || { need_mdbook && need_mkdocs; }
+  if runs_page_test embedding/figure_mkdocs; then need_mkdocs || return; fi
+  if runs_page_test embedding/courses; then need_mdbook; fi
 }
 run_page() {
   local files=() file
-  while read -r file; do
-    if [ "$QUICK" = no ] || ! grep -qxF "${file#tests/page/}" tests/page/slow.txt; then files+=("$file"); fi
-  done < <(find tests/page -name '*.test.mjs' | sort)
+  while read -r file; do files+=("$file"); done < <(page_test_files)
   page_tests "${files[@]}"
+}
+
+# Prints the files of the step `page`.
+page_test_files() {
+  if [ ${#PAGE_FILES[@]} -gt 0 ]; then
+    printf '%s\n' "${PAGE_FILES[@]}"
+  elif [ "$QUICK" = yes ]; then
+    find tests/page -name '*.test.mjs' | sort | grep -vFf <(cut -d' ' -f1 tests/page/slow.txt)
+  else
+    find tests/page -name '*.test.mjs' | sort
+  fi
+}
+
+# runs_page_test FOLDER/NAME
+runs_page_test() {
+  [[ $(page_test_files) == *"/$1.test.mjs"* ]]
 }
 
 # The JavaScript API: as a package in Node, and in a browser.
@@ -323,6 +342,18 @@ check() {
   for package in $(affected_packages "$files"); do PACKAGES+=("--package=$package"); done
   say "Changes since $(git rev-parse --short "$base") affect: ${PACKAGES[*]#--package=}"
   if affects_web_app "$files"; then round no format clippy clippy-wasm native; else round no format clippy native; fi
+}
+
+# test_page_files FILE...: builds the site outside dist/, and runs only these page tests.
+test_page_files() {
+  local file
+  for file in "$@"; do
+    [[ -f $file && /$file == */tests/page/*.test.mjs ]] ||
+      give_up "\`$file\` is no page test. Name only files, from the repository's root, such as:" \
+        "./dev test tests/page/stage/paused.test.mjs"
+  done
+  PAGE_FILES=("$@")
+  test_all --quick page
 }
 
 test_all() {

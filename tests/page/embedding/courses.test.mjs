@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -15,7 +15,7 @@ import * as jsx from "react/jsx-runtime";
 import { Cluster } from "../harness/cluster.mjs";
 import { advanceDuring } from "../harness/frames.mjs";
 import { openAt } from "../harness/host.mjs";
-import { serve } from "../harness/server.mjs";
+import { DIST, serve } from "../harness/server.mjs";
 
 const run = promisify(execFile);
 const DOCS = await readFile(new URL("../../../docs/guides/embedding.md", import.meta.url), "utf8");
@@ -108,6 +108,21 @@ test("mdBook", async (t) => {
     return "book/lesson.html";
   };
   await assertLesson(await openMade(t, `# A lesson\n\n${MDBOOK}\n${EVERYWHERE}`, make));
+});
+
+test("a chapter of an mdBook has the element and a frame", async (t) => {
+  const folder = await mkdtemp(join(tmpdir(), "raftglass-book-"));
+  t.after(() => rm(folder, { recursive: true }));
+  await cp(DIST, folder, { recursive: true });
+  await run("mdbook", ["build", join(folder, "examples/mdbook")]);
+  const server = await serve({ folder, policy: null });
+  const { page, frameOf } = await openAt(t, `${server.url}examples/mdbook/book/chapter.html`, { servers: [server] });
+  await page.evaluate(() => customElements.whenDefined("raft-glass"));
+  assert.equal((await page.locator("raft-glass").evaluate((glass) => glass.state())).servers.length, 3);
+  await page.locator("raft-glass").evaluate((glass) => glass.play());
+  await new Cluster(await frameOf("raft-glass")).until(({ servers }) => servers[1].role === "leader", "the script to elect S2");
+  await page.locator("main > iframe, p > iframe").first().scrollIntoViewIfNeeded();
+  await new Cluster(await (await page.waitForSelector("main > iframe, p > iframe")).contentFrame()).drawn();
 });
 
 test("Docusaurus: MDX, shown by React", async (t) => {

@@ -1,18 +1,14 @@
-// The example hosts, each as a browser opens it.
+// The example hosts, each as a browser opens it. courses.test.mjs has the one that needs mdBook.
 
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
-import { existsSync } from "node:fs";
-import { cp, mkdtemp, readFile, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
 import { Cluster } from "../harness/cluster.mjs";
 import { advanceDuring, advanceUntil } from "../harness/frames.mjs";
 import { openAt } from "../harness/host.mjs";
-import { DIST, serve } from "../harness/server.mjs";
+import { serve } from "../harness/server.mjs";
 import { shows } from "../harness/tasks.mjs";
 
 const EXAMPLES = fileURLToPath(new URL("../../../www/examples/", import.meta.url));
@@ -146,23 +142,4 @@ test("a Jupyter notebook: its cell's output is a frame with a script", async (t)
   assert.equal((await new Cluster(frame).drawn()).servers.length, 3);
   await frame.getByRole("button", { name: "Play", exact: true }).click();
   await new Cluster(frame).until(({ servers }) => servers[0].role === "leader", "S1 to be elected");
-});
-
-/** mdBook: `./dev test` puts it on the PATH. */
-const MDBOOK = (process.env.PATH ?? "").split(":").map((folder) => join(folder, "mdbook")).find(existsSync);
-
-test("a chapter of an mdBook has the element and a frame", async (t) => {
-  assert.ok(MDBOOK, "there is no mdbook on the PATH: ./dev test page has one");
-  const folder = await mkdtemp(join(tmpdir(), "raftglass-book-"));
-  t.after(() => rm(folder, { recursive: true }));
-  await cp(DIST, folder, { recursive: true });
-  await promisify(execFile)(MDBOOK, ["build", join(folder, "examples/mdbook")]);
-  const server = await serve({ folder, policy: null });
-  const { page, frameOf } = await openAt(t, `${server.url}examples/mdbook/book/chapter.html`, { servers: [server] });
-  await page.evaluate(() => customElements.whenDefined("raft-glass"));
-  assert.equal((await state(page, "raft-glass")).servers.length, 3);
-  await page.locator("raft-glass").evaluate((glass) => glass.play());
-  await new Cluster(await frameOf("raft-glass")).until(({ servers }) => servers[1].role === "leader", "the script to elect S2");
-  await page.locator("main > iframe, p > iframe").first().scrollIntoViewIfNeeded();
-  await new Cluster(await (await page.waitForSelector("main > iframe, p > iframe")).contentFrame()).drawn();
 });

@@ -1,4 +1,4 @@
-// The element as a figure in its page. figure_mkdocs and figure_slides test it in real sites, in the long round.
+// The element as a figure in its page. figure_mkdocs and figure_slides test it in real sites.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -66,3 +66,33 @@ test("./dev serve binds again only if the module, the options or the last result
     assert.deepEqual([machine.calls.length > before, result.status], [binds, status], command);
   }
 });
+
+/** Runs `./dev test` with these words. Returns its result, with the builds, installations and test files in `calls`. */
+async function runPageTests(t, words) {
+  const machine = new Machine(t);
+  const result = await machine.run(`
+    for name in rust wasm build chromium node_modules; do eval "need_$name() { :; }"; done
+    for name in run_build need_{pdftotext,venv,pandoc_and_jupyter,mkdocs,mdbook}; do eval "$name() { echo $name >>~/calls; }"; done
+    page_tests() { printf '%s\\n' "$@" >>~/calls; echo "# pass 1"; }
+    ${words}`, { CARGO_TARGET_DIR: machine.home });
+  return { ...result, calls: machine.calls };
+}
+
+test("one page test runs after the build, with only the tools that it needs", async (t) => {
+  const [paused, mkdocs] = ["tests/page/stage/paused.test.mjs", "./tests/page/embedding/figure_mkdocs.test.mjs"];
+  assert.deepEqual((await runPageTests(t, `test_page_files ${paused}`)).calls, ["run_build", paused]);
+  assert.deepEqual((await runPageTests(t, `test_page_files ${mkdocs}`)).calls, ["need_pdftotext", "need_venv", "run_build", "need_mkdocs", mkdocs]);
+  for (const words of ["tests/page/stage/typo.test.mjs", "tests/page/stage", `native ${paused}`]) {
+    const { status, output } = await new Machine(t).run(`./dev test ${words}`);
+    assert.equal(status, 1);
+    assert.match(output, /is no page test/);
+  }
+});
+
+test("the quick round omits only the page tests in slow.txt, and needs no site generator", async (t) => {
+  const [quick, long] = [await runPageTests(t, "test_all --quick page"), await runPageTests(t, "test_all page")];
+  const slow = readFileSync("tests/page/slow.txt", "utf8").match(/^\S+/gm).map((file) => `tests/page/${file}`);
+  const generators = ["need_venv", "need_pandoc_and_jupyter", "need_mkdocs", "need_mdbook"];
+  assert.deepEqual(long.calls.filter((call) => !quick.calls.includes(call)).sort(), [...generators, ...slow].sort());
+  assert.ok(quick.calls.includes("need_pdftotext"));
+});
