@@ -106,8 +106,6 @@ prepare_native() {
     while read -r name; do skipped+=(--skip "$name"); done <tests/native/slow.txt
     export RAFTGLASS_SWARM_SEEDS=${RAFTGLASS_SWARM_SEEDS:-0..300} RAFTGLASS_SEEDS=${RAFTGLASS_SEEDS:-10}
     export RAFTGLASS_FUZZ=${RAFTGLASS_FUZZ:-0.1}
-  else
-    export RAFTGLASS_MODEL_DEPTH=${RAFTGLASS_MODEL_DEPTH:-0}
   fi
   # The lab's tests start Python thousands of times, so they skip any launcher script, such as pyenv's.
   python_folder=$(target_folder)/python
@@ -124,8 +122,8 @@ run_native() (
     export RAFTGLASS_SAMPLE=1
     while read -r name sample; do [ -n "$sample" ] || skipped+=(--skip "$name"); done <tests/native/sweeps.txt
   fi
-  # Plain `cargo test` ignores these: they need Python and Node, Go and Java, or recorded traces.
-  ignored=(cli::lab::)
+  # Plain `cargo test` ignores these: they are slow, or need Python and Node, Go and Java, or recorded traces.
+  ignored=(raft::model:: cli::lab::)
   if [ "$QUICK" = yes ]; then ignored+=(--skip ::slow_ "${skipped[@]}"); else ignored+=(cli::skeletons::); fi
   [ -z "${RAFTGLASS_TRACES:-}" ] || ignored+=(trace::recorded:: practice::trace_questions::)
   libtest ${skipped[@]+"${skipped[@]}"} || status=$?

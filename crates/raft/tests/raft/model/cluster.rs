@@ -148,6 +148,10 @@ impl Cluster {
         }
         next.nodes[position] = Arc::new(node);
         next.observe(position);
+        // Many deliveries are repeats that change nothing. Comparing is cheaper than hashing the state.
+        if next == *state {
+            return None;
+        }
         Some(next)
     }
 }
