@@ -1,5 +1,5 @@
-//! Model checks that start from situations in the paper and the lessons (L8 is lesson 8). Turning off a
-//! safety rule yields a counterexample, and the same bounds yield none with all rules on.
+//! Model checks that start from situations in the paper and the lessons. Turning off a safety rule yields a
+//! counterexample, and the same bounds yield none with all rules on.
 
 use super::cluster::{Budgets, Cluster, SAFETY, State};
 use crate::raft::safety::SafetyProperty::{self, *};
@@ -10,7 +10,6 @@ use stateright::{Checker, HasDiscoveries, Model};
 
 /// The initial state and the bounds of a search.
 struct Situation {
-    name: &'static str,
     term: u64,
     logs: &'static [&'static [u64]],
     /// The steps that lead to the initial state.
@@ -36,6 +35,8 @@ impl Situation {
         if let Some(depth) = self.depth {
             // stateright counts the states on the way, which are one more than the steps.
             checker = checker.target_max_depth(depth + 1);
+            // Several threads may first reach a state on a longer path, and then omit its successors.
+            checker = checker.threads(1);
         }
         let checked = checker.spawn_bfs().join();
         let found = checked.discovery(SAFETY).map(|path| {
@@ -50,15 +51,14 @@ impl Situation {
     fn assert_violates(&self, off: Rules, expected: SafetyProperty) {
         assert!(off.modified());
         let (violation, states) = self.search(Rules::default());
-        assert_eq!(violation, None, "{} with all rules", self.name);
+        assert_eq!(violation, None, "with all rules");
         let (violation, states_without_rule) = self.search(off);
         let (property, steps) =
-            violation.unwrap_or_else(|| panic!("{}: {states_without_rule} states, no violation", self.name));
+            violation.unwrap_or_else(|| panic!("{states_without_rule} states, no violation"));
         println!(
-            "{}: {states} states with all rules; {property:?} after {steps} steps, {states_without_rule} states",
-            self.name
+            "{states} states with all rules; {property:?} after {steps} steps, {states_without_rule} states"
         );
-        assert_eq!(property, expected, "{} without the rule", self.name);
+        assert_eq!(property, expected, "without the rule");
     }
 }
 
@@ -70,7 +70,6 @@ fn on() -> Rules {
 #[test]
 fn figure_8() {
     let situation = Situation {
-        name: "Figure 8 (c)",
         term: 4,
         logs: &[&[1, 2], &[1, 2], &[1], &[1], &[1, 3]],
         prepare: |run| {
@@ -88,11 +87,10 @@ fn figure_8() {
     situation.assert_violates(Rules { commit_only_current_term: false, ..on() }, LeaderCompleteness);
 }
 
-/// L8: S1's entry is committed by S1 and S2; S3 has nothing.
+/// S1's entry is committed by S1 and S2; S3 has nothing.
 #[test]
 fn an_empty_log_must_not_win() {
     let situation = Situation {
-        name: "L8, an empty log",
         term: 0,
         logs: EMPTY,
         prepare: |run| {
@@ -106,11 +104,10 @@ fn an_empty_log_must_not_win() {
     situation.assert_violates(Rules { up_to_date: UpToDate::Unchecked, ..on() }, LeaderCompleteness);
 }
 
-/// L8 with two entries of an old term against one of a new term.
+/// S1 has two entries of an old term, and S2 commits one of a new term.
 #[test]
 fn a_longer_log_must_not_win() {
     let situation = Situation {
-        name: "L8, a longer log",
         term: 1,
         logs: &[&[1, 1], &[], &[]],
         prepare: |run| {
@@ -124,11 +121,10 @@ fn a_longer_log_must_not_win() {
     situation.assert_violates(Rules { up_to_date: UpToDate::LengthOnly, ..on() }, LeaderCompleteness);
 }
 
-/// L9: a voter crashes between its vote and the disk.
+/// A voter crashes between its vote and the disk.
 #[test]
 fn a_vote_must_not_be_forgotten() {
     let situation = Situation {
-        name: "L9, a forgotten vote",
         term: 0,
         logs: EMPTY,
         prepare: |_| {},
@@ -143,11 +139,10 @@ fn a_vote_must_not_be_forgotten() {
     situation.assert_violates(Rules { persist_vote_before_answer: false, ..on() }, ElectionSafety);
 }
 
-/// L10: a follower crashes between its acknowledgement and the disk.
+/// A follower crashes between its acknowledgement and the disk.
 #[test]
 fn an_acknowledged_entry_must_not_be_forgotten() {
     let situation = Situation {
-        name: "L10, a forgotten entry",
         term: 0,
         logs: EMPTY,
         prepare: |run| {
@@ -168,11 +163,10 @@ fn an_acknowledged_entry_must_not_be_forgotten() {
     situation.assert_violates(Rules { persist_entries_before_ack: false, ..on() }, LeaderCompleteness);
 }
 
-/// L11: two AppendEntries with the same prevLogIndex, of which the shorter arrives late.
+/// Two AppendEntries with the same prevLogIndex, of which the shorter arrives late.
 #[test]
 fn a_late_append_must_not_truncate() {
     let situation = Situation {
-        name: "L11, a late AppendEntries",
         term: 0,
         logs: EMPTY,
         prepare: |run| {
@@ -187,11 +181,10 @@ fn a_late_append_must_not_truncate() {
     situation.assert_violates(Rules { truncate_only_on_conflict: false, ..on() }, LeaderCompleteness);
 }
 
-/// L12: a heartbeat that follows an entry which the follower does not have.
+/// A heartbeat that follows an entry which the follower does not have.
 #[test]
 fn a_heartbeat_is_checked_like_any_other() {
     let situation = Situation {
-        name: "L12, heartbeats are special",
         term: 0,
         logs: EMPTY,
         prepare: |run| {
@@ -212,11 +205,10 @@ fn a_heartbeat_is_checked_like_any_other() {
     );
 }
 
-/// L12 for all AppendEntries: the second entry comes before the first.
+/// The second entry arrives before the first.
 #[test]
 fn entries_must_follow_what_is_there() {
     let situation = Situation {
-        name: "L12, nothing is checked",
         term: 0,
         logs: EMPTY,
         prepare: |run| {
@@ -229,11 +221,10 @@ fn entries_must_follow_what_is_there() {
     situation.assert_violates(Rules { check_prev_log: CheckPrevLog::Never, ..on() }, LogMatching);
 }
 
-/// L13: S1's second entry differs from the leader's, so S1 must not commit it whatever leaderCommit is.
+/// S1's second entry differs from the leader's, so S1 must not commit it whatever leaderCommit is.
 #[test]
 fn the_minimum_with_the_last_new_entry() {
     let situation = Situation {
-        name: "L13, the forgotten minimum",
         term: 1,
         logs: &[&[1, 1], &[1], &[1]],
         prepare: |run| {
@@ -246,11 +237,10 @@ fn the_minimum_with_the_last_new_entry() {
     situation.assert_violates(Rules { commit_to_last_new_entry: false, ..on() }, StateMachineSafety);
 }
 
-/// L14: a follower must not use the leaderCommit of an AppendEntries that it refuses.
+/// A follower must not use the leaderCommit of an AppendEntries that it refuses.
 #[test]
 fn a_refusal_does_nothing_else() {
     let situation = Situation {
-        name: "L14, reply false at once",
         term: 1,
         logs: &[&[1, 1, 1], &[], &[]],
         prepare: |run| {
@@ -266,11 +256,10 @@ fn a_refusal_does_nothing_else() {
     situation.assert_violates(Rules { reply_false_at_once: false, ..on() }, StateMachineSafety);
 }
 
-/// L15: an acknowledgement from S1's first term as leader arrives in its second one.
+/// An acknowledgement from S1's first term as leader arrives in its second one.
 #[test]
 fn an_old_acknowledgement_does_not_count() {
     let situation = Situation {
-        name: "L15, an old reply in a new term",
         term: 0,
         logs: &[&[], &[], &[], &[], &[]],
         prepare: |run| {
@@ -288,11 +277,10 @@ fn an_old_acknowledgement_does_not_count() {
     situation.assert_violates(Rules { ignore_old_replies: false, ..on() }, LeaderCompleteness);
 }
 
-/// L15: a vote of an earlier election counts in this one.
+/// A vote of an earlier election counts in this one.
 #[test]
 fn an_old_vote_does_not_count() {
     let situation = Situation {
-        name: "L15, an old vote",
         term: 0,
         logs: EMPTY,
         prepare: |run| {
@@ -308,11 +296,10 @@ fn an_old_vote_does_not_count() {
     situation.assert_violates(Rules { ignore_old_replies: false, ..on() }, ElectionSafety);
 }
 
-/// L15: nextIndex - 1 is only an estimate. S2 has acknowledged the first entry, and the second never arrived.
+/// nextIndex - 1 is only an estimate. S2 has acknowledged the first entry, and the second never arrived.
 #[test]
 fn match_index_must_not_be_derived_from_next_index() {
     let situation = Situation {
-        name: "L15, a guess for a measurement",
         term: 0,
         logs: EMPTY,
         prepare: |run| {
