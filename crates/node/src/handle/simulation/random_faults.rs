@@ -78,6 +78,26 @@ fn results_stay_true_when_the_majority_is_lost_for_longer_than_the_timeout() {
     });
 }
 
+/// A server that has missed commands may be the first to campaign afterwards, and unfinished writes are lost.
+#[test]
+fn answered_commands_survive_a_crash_of_all_servers() {
+    seeds::for_each(1..1 + seeds::count(12), |seed| {
+        let size = [3, 5][seed as usize % 2];
+        let mut cluster = Cluster::new(seed, size as u8);
+        for _ in 0..6 {
+            cluster.start_all();
+            inject_fault(&mut cluster, size);
+            for _ in 0..20 {
+                serve_clients(&mut cluster, size, 2);
+            }
+            (0..size).for_each(|at| cluster.crash(at));
+            cluster.links.heal();
+        }
+        assert!(cluster.answers_since(Duration::ZERO) > 0);
+        cluster.assert_linearizable();
+    });
+}
+
 /// Changes the network and the disks, and may take one server out of the cluster.
 fn inject_fault(cluster: &mut Cluster, size: usize) {
     cluster.links.loss_per_thousand = [0, 10, 50][cluster.random_below(3)];
