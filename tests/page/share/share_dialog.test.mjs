@@ -1,0 +1,63 @@
+// The file pickers of the Share dialog, the contents that can be embedded, and the text of a file that cannot be saved.
+
+import { test } from "node:test";
+import { Cluster } from "../harness/cluster.mjs";
+import { openHost } from "../harness/host.mjs";
+import { openCluster } from "../harness/open.mjs";
+import { after } from "../harness/scenes.mjs";
+import { openShare } from "../harness/share.mjs";
+import { soon } from "../harness/soon.mjs";
+import { command, shows } from "../harness/tasks.mjs";
+
+/**
+ * Clicks a file picker, and answers the browser's dialog with a file.
+ * @param {import("playwright-core").Page} page
+ * @param {string} label
+ * @param {string} name
+ * @param {string} text
+ */
+async function pick(page, label, name, text) {
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.getByText(label, { exact: true }).click()]);
+  await chooser.setFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
+}
+
+test("Grade result codes grades the list that is picked", async (t) => {
+  const { page } = await openCluster(t, { query: "?lesson=figure-8&speed=10" });
+  await shows(page, /^1 of/);
+  await command(page, "Share");
+  await pick(page, "Grade result codes", "list.csv", "Name,Code\nA,answers=figure-8-2.2.1-7299\nB,answers=figure-8-2.2.2-2724\n");
+  await soon(() => page.locator(".grades tbody td:first-child").allInnerTexts(), ["2", "3"]);
+});
+
+test("a script's run is embedded as a new cluster, or as the script from its start", async (t) => {
+  const script = "raftglass servers=3 seed=4\nelect S2\ncrash S3\nwait 10ms";
+  const { page } = await openCluster(t, { query: after(script), policy: { "frame-src": "'self'" } });
+  await openShare(page);
+  await page.getByRole("button", { name: "Embed in a page" }).click();
+  await page.getByRole("radiogroup", { name: "Copy as" }).getByText("link", { exact: true }).click();
+  const link = () => page.getByRole("textbox", { name: "Copy as" }).inputValue();
+  for (const [content, pattern, roleOfS3] of [["A new cluster", /^http.*\?servers=/, "follower"], ["This script, from the start", /^http.*\?script=/, "stopped"]]) {
+    await page.getByRole("radiogroup", { name: "Content" }).getByText(content).click();
+    await soon(link, pattern);
+    const { cluster } = await openCluster(t, { query: `${new URL(await link()).search}&speed=10` });
+    await cluster.leader();
+    await cluster.until(({ servers }) => servers.length === 3 && servers[2].role === roleOfS3, `${content}: S3 to be ${roleOfS3}`);
+  }
+});
+
+test("the text that is copied instead of a blocked download opens as the same run", async (t) => {
+  const body = '<iframe sandbox="allow-scripts allow-same-origin" src="index.html?paused&seed=7&at=500" width="1100" height="800"></iframe>';
+  const { page } = await openHost(t, { body, context: { permissions: ["clipboard-read", "clipboard-write"] }, troublesExpected: true });
+  const frame = await (await page.waitForSelector("iframe")).contentFrame();
+  const { digest } = await new Cluster(frame).until(({ digest }) => digest, "the digest");
+  await openShare(frame);
+  await frame.getByRole("button", { name: "Save to file" }).click();
+  await frame.getByRole("button", { name: "Copy the text" }).click();
+  await frame.getByText("Text copied.").waitFor();
+
+  const text = await page.evaluate(() => navigator.clipboard.readText());
+  const other = await openCluster(t, { query: "?paused&seed=8" });
+  await openShare(other.page);
+  await pick(other.page, "Open file…", "run.raft", text);
+  await soon(async () => (await other.cluster.view())?.digest, digest);
+});
