@@ -18,7 +18,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
-use yew::{AttrValue, Callback, Event, Html, MouseEvent, NodeRef, TargetCast as _, html};
+use yew::{AttrValue, Callback, Event, Html, InputEvent, MouseEvent, NodeRef, TargetCast as _, html};
 
 /// Maximum number of task runs that are kept besides the open run, for *Back* and for the list of saved runs.
 const MAX_TASK_RUNS: usize = 20;
@@ -178,7 +178,8 @@ impl Part for NewRunDialog {
                     <label class="field">
                         <span>{ text::SEED }</span>
                         <input ref={seed_field} type="text" inputmode="numeric" pattern="[0-9]{1,16}" required=true
-                            value={seed.to_string()} title={text::fits_seed(MAX_SEED)} onkeydown={on_enter(&on_start)} />
+                            value={seed.to_string()} title={text::fits_seed(MAX_SEED)} onkeydown={on_enter(&on_start)}
+                            oninput={Callback::from(validate_seed)} />
                     </label>
                     <div>
                         <label class="check"><input ref={pre_vote} type="checkbox" />{ text::PRE_VOTE }</label>
@@ -196,6 +197,13 @@ impl Part for NewRunDialog {
             </>
         }
     }
+}
+
+/// Marks a seed above the maximum as invalid. The field's pattern limits only the number of digits.
+fn validate_seed(event: InputEvent) {
+    let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
+    let is_too_large = field.value().parse().is_ok_and(|seed: u64| seed > MAX_SEED);
+    field.set_custom_validity(&if is_too_large { text::fits_seed(MAX_SEED) } else { String::new() });
 }
 
 /// Returns the callback that validates the fields and starts a new run.
