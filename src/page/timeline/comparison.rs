@@ -121,7 +121,8 @@ pub fn view(comparison: &BranchComparison, branches: Vec<(BranchId, AttrValue)>,
     html! {
         <section class="tl-beside" aria-label={text::COMPARE}>
             <h3>{ text::COMPARE }</h3>
-            <div class="tl-sides">
+            // The key replaces the menus after a deletion. An option that the user has chosen ignores `selected`.
+            <div key={branches.len()} class="tl-sides">
                 { branch_select(0, sides[0], text::ONE_SIDE, &branches, on) }
                 { branch_select(1, sides[1], text::OTHER_SIDE, &branches, on) }
             </div>
