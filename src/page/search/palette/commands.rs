@@ -66,7 +66,7 @@ pub fn all(run: &RunState, has_storyboard: bool) -> Vec<PageCommand> {
         command(if run.playback.playing { names::PAUSE } else { names::PLAY }, "Space", Msg::PlayPause),
         command(narration::STEP_ON, ".", Msg::StepToNarration),
         command(names::STEP, "Shift →", Msg::Step),
-        key(names::BACK, ",", Command::Back).synonyms(synonyms::PAST),
+        key(names::BACK, "Shift ←", Command::PreviousEvent).synonyms(synonyms::PAST),
         command(palette::SETTINGS, "", Msg::ShowPanel(Panel::Network)).synonyms(synonyms::SETTINGS),
         key(names::FASTER, "+", Command::Faster).synonyms(synonyms::SPEED),
         key(names::SLOWER, "−", Command::Slower).synonyms(synonyms::SPEED),
@@ -112,7 +112,7 @@ pub fn all(run: &RunState, has_storyboard: bool) -> Vec<PageCommand> {
         }
     }));
     if !single_file::is_active() {
-        all.push(dialog(course::ARTICLE, "", Dialog::Learn));
+        all.push(command(course::ARTICLE, "", LearnMsg::ShowTab(LearnTab::Lessons)));
     }
     if has_storyboard {
         all.push(dialog(storyboard::STORYBOARD, "", Dialog::Storyboard).synonyms(storyboard::SYNONYMS));
