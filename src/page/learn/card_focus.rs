@@ -3,8 +3,8 @@
 use super::card_keys::find;
 use crate::page::common::dom::key_press::is_field;
 use crate::page::common::dom::measure::viewport_bounds;
-use crate::page::common::dom::query::{host_has_focus, scroll_to};
-use web_sys::{Element, FocusOptions, HtmlElement, window};
+use crate::page::common::dom::query::{focus_without_scrolling, host_has_focus, scroll_to};
+use web_sys::{Element, HtmlElement, window};
 
 /// The selector of the card's text.
 const TEXT: &str = ".lesson-says";
@@ -21,8 +21,8 @@ pub struct CardFocus {
 pub enum Scroll {
     /// Scrolls to the title of an exercise. Other cards leave the ring in view.
     Start,
-    /// Scrolls the card to the focused element.
-    Element,
+    /// Scrolls the card to the focused hint, and to the buttons below it as far as they fit.
+    Hint,
     /// Scrolls the card to the answers, so that the right one is visible.
     RightAnswer,
 }
@@ -52,7 +52,7 @@ impl CardFocus {
             self.next = None;
             match scroll {
                 Scroll::Start => scroll_card_to(".exercise > .lesson-place"),
-                Scroll::Element => scroll_card_to(selector),
+                Scroll::Hint => [".lesson-go", selector].into_iter().for_each(scroll_card_to),
                 Scroll::RightAnswer => scroll_to_right_answer(),
             }
             // The first note of a script can appear while the user types.
@@ -95,7 +95,5 @@ pub fn scroll_card_to(selector: &str) {
 
 /// Focuses an element without scrolling, unless the host page has the focus.
 pub fn focus(element: &HtmlElement) -> Option<()> {
-    let options = FocusOptions::new();
-    options.set_prevent_scroll(true);
-    (!host_has_focus()).then(|| element.focus_with_options(&options).ok())?
+    (!host_has_focus()).then(|| focus_without_scrolling(element))
 }

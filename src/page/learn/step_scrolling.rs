@@ -1,13 +1,17 @@
 //! Scrolls a long page to the ring while a task plays, and to its text and buttons afterwards. A host page is never
-//! scrolled.
+//! scrolled. In a challenge the ring outranks the buttons: `card_focus.rs` scrolls to a new hint, and `stage/card.rs`
+//! to the selection's card.
 
 use super::card_focus::scroll_card_to;
 use crate::page::common::dom::measure::viewport_bounds;
 use crate::page::common::dom::query::find;
 use raftglass_view::learn::learning::Learning;
+use web_sys::window;
 
 /// The selector of the row with *Next* or *Hint*.
 const BUTTONS: &str = ".lesson-go";
+/// The selector of the card of *Why?*.
+const REASON: &str = ".stage-card.reason";
 
 /// The part of a task that needs the reader's attention.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -24,12 +28,14 @@ enum Subject {
 #[derive(Default)]
 pub struct StepScrolling {
     shown: Option<Subject>,
-    /// The result of `buttons_position` when the task last waited for the reader.
-    buttons_position: Option<i32>,
+    /// The `lower_edge` of the followed element when the task last waited for the reader.
+    followed_edge: Option<i32>,
+    /// The scroll position at which the task has opened, until the reader scrolls or opens a card.
+    opening_position: Option<i32>,
 }
 
 impl StepScrolling {
-    /// Scrolls if the rendered card has a new subject, or if its buttons have moved.
+    /// Scrolls if the rendered card has a new subject, or if the part that the reader needs has moved.
     pub fn apply(&mut self, learning: &Learning, is_playing: bool) {
         let subject = match (learning.challenge(), learning.shown_step()) {
             (Some(challenge), _) if challenge.score.is_some() || challenge.is_dead_end() => Subject::Result,
@@ -46,6 +52,8 @@ impl StepScrolling {
         if !(is_new || waits) || find(".page.with-panels").is_some() {
             return;
         }
+        let is_untouched = self.opening_position == scroll_position() && find(".stage-card").is_none();
+        let is_opening = before.is_none() || is_untouched;
         if is_new {
             scroll_to_each(match subject {
                 Subject::Step(_) if before.is_some() => &[".head", ".stage", BUTTONS, ".lesson-says > *"],
@@ -57,17 +65,22 @@ impl StepScrolling {
         }
         // A figure grows with its text.
         if waits && find(".page.figure").is_none() {
-            self.follow_buttons(subject);
+            match subject {
+                Subject::Step(_) => self.follow(BUTTONS, &[BUTTONS, ".lesson-says > *", ".stage-card"]),
+                // The logs get their height only after the first render.
+                _ if is_opening => self.follow(".goals", &[".head", ".goals", ".stage"]),
+                _ => self.follow(REASON, &[REASON]),
+            }
         }
+        self.opening_position = if is_opening { scroll_position() } else { None };
     }
 
-    /// Scrolls to the buttons if a text, the logs or the selection's card have moved them. Otherwise the page stays
-    /// where the reader has scrolled it.
-    fn follow_buttons(&mut self, subject: Subject) {
-        let position = buttons_position();
-        if std::mem::replace(&mut self.buttons_position, position) != position {
-            let text = if subject == Subject::Move { ".goals" } else { ".lesson-says > *" };
-            scroll_to_each(&[BUTTONS, text, ".stage-card"]);
+    /// Scrolls to `parts` if the `followed` element has appeared or moved. Otherwise the page stays where the reader
+    /// has scrolled it.
+    fn follow(&mut self, followed: &str, parts: &[&str]) {
+        let edge = lower_edge(followed);
+        if std::mem::replace(&mut self.followed_edge, edge) != edge {
+            scroll_to_each(parts);
         }
     }
 }
@@ -77,8 +90,12 @@ fn scroll_to_each(selectors: &[&str]) {
     selectors.iter().for_each(|selector| scroll_card_to(selector));
 }
 
-/// Returns the distance from the top of the page to the lower edge of the buttons, in CSS pixels.
-fn buttons_position() -> Option<i32> {
-    let [page, buttons] = [find("#app .page")?, find(BUTTONS)?].map(|element| viewport_bounds(&element));
-    Some((buttons.y + buttons.height - page.y).round() as i32)
+/// Returns the distance from the top of the page to the lower edge of an element, in CSS pixels.
+fn lower_edge(selector: &str) -> Option<i32> {
+    let [page, element] = [find("#app .page")?, find(selector)?].map(|element| viewport_bounds(&element));
+    Some((element.y + element.height - page.y).round() as i32)
+}
+
+fn scroll_position() -> Option<i32> {
+    Some(window()?.scroll_y().ok()?.round() as i32)
 }

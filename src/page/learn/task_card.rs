@@ -53,7 +53,7 @@ impl CardState {
         if let Some((question, code)) = self.question.as_mut().zip(QuestionCode::loaded()) {
             (code.handle_message)(question, run, &mut self.focus, msg);
         } else if let TaskMsg::Hint = msg {
-            self.focus.request(".needed:last-child", Scroll::Element);
+            self.focus.request(".needed:last-child", Scroll::Hint);
         }
     }
 

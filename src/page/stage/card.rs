@@ -11,7 +11,7 @@ pub mod server;
 pub mod wrong_answer;
 
 use crate::page::common::dom::key_press::is_in;
-use crate::page::common::dom::query::{find, focus, focused};
+use crate::page::common::dom::query::{find, focus, focus_without_scrolling, focused, scroll_to};
 use crate::page::common::message::{Msg, Selection};
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::buttons::{Button, action_row, button_row, close_button};
@@ -92,17 +92,44 @@ impl SelectionCard {
     /// Scrolls a new card to its title. Moves the focus from a server or message into its new card, and back if the card closes with it.
     pub fn move_focus(&mut self) -> Option<()> {
         let Some(card) = self.node.cast::<Element>().filter(|card| card.is_connected()) else {
-            let subject = find(&format!("main {}", self.rendered.take()?.selector()?))?;
+            let subject = on_stage(self.rendered.take()?)?;
             let button = subject.query_selector("[role=button]").ok()?.unwrap_or(subject);
-            return (focused()?.tag_name() == "BODY").then(|| focus(&button));
+            return (focused()?.tag_name() == "BODY").then(|| pass_focus_to(&button));
         };
-        let is_new = self.rendered.replace(self.selection) != Some(self.selection);
-        if is_new {
-            card.set_scroll_top(0);
+        let before = self.rendered.replace(self.selection);
+        if before == Some(self.selection) {
+            return None;
+        }
+        card.set_scroll_top(0);
+        let is_disk = matches!(self.selection, Selection::Disk(_));
+        let comes_from_card = is_disk && before == self.selection.server().map(Selection::Server);
+        if is_challenge_page() && !comes_from_card {
+            // If both do not fit, the tapped server takes precedence.
+            scroll_to(&card);
+            on_stage(self.selection).inspect(scroll_to);
         }
         // The button that opens a disk has disappeared with the server's card.
-        let has_lost_focus = matches!(self.selection, Selection::Disk(_)) && focused()?.tag_name() == "BODY";
-        (is_new && (has_lost_focus || is_in(&focused()?, ".stage"))).then(|| focus(&card))
+        let has_lost_focus = is_disk && focused()?.tag_name() == "BODY";
+        (has_lost_focus || is_in(&focused()?, ".stage")).then(|| pass_focus_to(&card))
+    }
+}
+
+/// Returns the element that draws a server, message or link.
+fn on_stage(selection: Selection) -> Option<Element> {
+    find(&format!("main {}", selection.selector()?))
+}
+
+/// Returns whether a challenge has the whole page, which may then be longer than the window.
+fn is_challenge_page() -> bool {
+    find(".page.challenge:not(.with-panels, .figure)").is_some()
+}
+
+/// Moves the focus. In a challenge that must not scroll, because the ring could leave the window.
+fn pass_focus_to(element: &Element) {
+    if is_challenge_page() {
+        focus_without_scrolling(element);
+    } else {
+        focus(element);
     }
 }
 

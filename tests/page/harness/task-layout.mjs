@@ -36,6 +36,24 @@ function inspect(cardSelector) {
   return { faults, isVerdictInSight, areAnswersInSight, ring: document.querySelector(".stage").clientHeight };
 }
 
+/**
+ * Returns the texts of the elements with this selector that are outside the window, clipped or covered.
+ * @param {import("playwright-core").Page} page
+ * @param {string} selector
+ */
+export async function outOfSight(page, selector) {
+  await browserFrames(page, 2);
+  return page.evaluate((selector) => {
+    const isInSight = (/** @type {Element} */ element) => {
+      const { left, right, top, bottom } = element.getBoundingClientRect();
+      const corners = [left + 4, right - 4].flatMap((x) => [[x, top + 4], [x, bottom - 4]]);
+      return corners.every(([x, y]) => element.contains(document.elementFromPoint(x, y)));
+    };
+    const parts = [...document.querySelectorAll(selector)].filter((element) => element.checkVisibility());
+    return parts.filter((element) => !isInSight(element)).map((element) => element.textContent || element.ariaLabel);
+  }, selector);
+}
+
 /** Inspects the card in each size, and returns the results in the order of `SIZES`. */
 export async function inspectCard(page) {
   const results = [];

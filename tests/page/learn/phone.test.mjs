@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { settled } from "../harness/activity.mjs";
+import { cardFaults, hintFaults, openChallenge, openingFaults, serverFaults } from "../harness/challenge-sight.mjs";
 import { withTestFonts } from "../harness/fonts.mjs";
 import { advanceUntil, browserFrames } from "../harness/frames.mjs";
 import { openHost } from "../harness/host.mjs";
@@ -33,6 +34,14 @@ for (const [lesson, lang] of [["figure-8", "en"], ["first-election", "zh-Hans"]]
     assert.equal(questionsInSight, questions);
   });
 }
+
+test("a challenge opens with its ring and goals, and after its hints the tapped server stays in sight", async (t) => {
+  const page = await openChallenge(t, "lost-tail");
+  assert.deepEqual(await openingFaults(page), []);
+  assert.deepEqual(await hintFaults(page), []);
+  assert.deepEqual(await serverFaults(page, "S1"), []);
+  assert.deepEqual(await cardFaults(page), []);
+});
 
 test("a transition brings the ring into view, and then the verdict", async (t) => {
   const script = `raftglass\nelect S1\n? Who leads? ${LONG}\nanswer "S1" when S1 leader\nanswer "S2" when S2 leader\nwait 20ms\n> Done.`;

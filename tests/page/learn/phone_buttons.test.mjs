@@ -1,14 +1,14 @@
-// On a phone, the way on is in sight without scrolling: in every lesson with every answer, and in every challenge.
+// On a phone, the way on is in sight without scrolling, in every lesson with every answer.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { settled } from "../harness/activity.mjs";
 import { builtInNames } from "../harness/built-in.mjs";
 import { withTestFonts } from "../harness/fonts.mjs";
-import { advanceUntil, browserFrames, passing } from "../harness/frames.mjs";
+import { advanceUntil, passing } from "../harness/frames.mjs";
 import { openCluster } from "../harness/open.mjs";
 import { PATIENCE, until } from "../harness/soon.mjs";
-import { SIZES } from "../harness/task-layout.mjs";
+import { SIZES, outOfSight } from "../harness/task-layout.mjs";
 import { card } from "../harness/tasks.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -16,7 +16,6 @@ import { card } from "../harness/tasks.mjs";
 
 const PHONE = { viewport: SIZES[0], hasTouch: true };
 const LESSON_PARTS = ".lesson-go button, .question, .choices button, .feedback .verdict, .prompt";
-const CHALLENGE_PARTS = ".lesson-go button, .goals li, .stage-card :is(button, summary), .deck .play";
 
 /**
  * @param {TestContext} t
@@ -28,24 +27,6 @@ async function open(t, query) {
   await opened.cluster.until(({ playing }) => !playing, "the task to wait for the reader");
   await settled(opened.page);
   return opened.page;
-}
-
-/**
- * Returns the texts of the elements with this selector that are outside the window, clipped or covered.
- * @param {Page} page
- * @param {string} selector
- */
-async function outOfSight(page, selector) {
-  await browserFrames(page, 2);
-  return page.evaluate((selector) => {
-    const isInSight = (/** @type {Element} */ element) => {
-      const { left, right, top, bottom } = element.getBoundingClientRect();
-      const corners = [left + 4, right - 4].flatMap((x) => [[x, top + 4], [x, bottom - 4]]);
-      return corners.every(([x, y]) => element.contains(document.elementFromPoint(x, y)));
-    };
-    const parts = [...document.querySelectorAll(selector)].filter((element) => element.checkVisibility());
-    return parts.filter((element) => !isInSight(element)).map((element) => element.textContent || element.ariaLabel);
-  }, selector);
 }
 
 /**
@@ -94,28 +75,5 @@ for (const lesson of builtInNames("lessons")) {
         assert.deepEqual(found.faults, []);
       });
     }
-  });
-}
-
-for (const challenge of builtInNames("challenges")) {
-  test(`the challenge ${challenge}, with a server's card and with each hint`, async (t) => {
-    const page = await open(t, `challenge=${challenge}`);
-    const faults = /** @type {string[]} */ ([]);
-    const inspect = async (/** @type {string} */ moment, /** @type {string} */ button) => {
-      await card(page).getByRole("button", { name: button }).waitFor();
-      for (const part of await outOfSight(page, CHALLENGE_PARTS)) faults.push(`“${part}” ${moment}`);
-    };
-    await inspect("at the start", "Hint 1");
-    await page.locator('[data-server="S2"]').tap();
-    await page.locator(".stage-card").waitFor();
-    await inspect("with a card", "Hint 1");
-    await page.locator(".stage-card").getByRole("button", { name: "Close" }).tap();
-    await page.locator(".stage-card").waitFor({ state: "detached" });
-    await inspect("after the card", "Hint 1");
-    for (const button of ["Hint 2", "Hint 3", "Watch the solution"]) {
-      await click(page, ".lesson-go button");
-      await inspect(`beside ${button}`, button);
-    }
-    assert.deepEqual(faults, []);
   });
 }

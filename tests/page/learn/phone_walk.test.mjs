@@ -1,9 +1,11 @@
-// No part of any task's text is clipped or covered, in four sizes and both languages. phone.test.mjs has a sample.
+// No part of any task's text is clipped or covered, in four sizes and both languages, and no challenge scrolls a
+// tapped server away. phone.test.mjs has a sample.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { builtInNames } from "../harness/built-in.mjs";
+import { cardFaults, hintFaults, openChallenge, openingFaults, serverFaults } from "../harness/challenge-sight.mjs";
 import { withTestFonts } from "../harness/fonts.mjs";
 import { advanceUntil } from "../harness/frames.mjs";
 import { openCluster, speak } from "../harness/open.mjs";
@@ -82,5 +84,25 @@ for (const puzzle of PUZZLES) {
       await advanceUntil(page.locator(".result-code"));
     }
     assert.deepEqual(faults, []);
+  });
+}
+
+for (const challenge of builtInNames("challenges")) {
+  test(`the challenge ${challenge} keeps each tapped server in sight, without and with its hints`, async (t) => {
+    const page = await openChallenge(t, challenge);
+    const servers = await page.locator(".stage [data-server]").evaluateAll((discs) => discs.map(({ dataset }) => dataset.server));
+    assert.ok(servers.length >= 3);
+    const tapEachServer = async () => {
+      const faults = [];
+      for (const server of servers) faults.push(...(await serverFaults(page, server)));
+      return [...faults, ...(await cardFaults(page))];
+    };
+    const faults = {
+      opening: await openingFaults(page),
+      withoutHints: await tapEachServer(),
+      hints: await hintFaults(page),
+      withHints: await tapEachServer(),
+    };
+    assert.deepEqual(faults, { opening: [], withoutHints: [], hints: [], withHints: [] });
   });
 }

@@ -16,12 +16,19 @@ pub fn focused() -> Option<Element> {
 
 /// Focuses an HTML or SVG element, without scrolling a host page.
 pub fn focus(element: &Element) {
-    let options = FocusOptions::new();
-    options.set_prevent_scroll(is_in_iframe());
-    element.unchecked_ref::<HtmlElement>().focus_with_options(&options).ok();
     if is_in_iframe() {
+        focus_without_scrolling(element);
         scroll_ancestors_to(element);
+    } else {
+        element.unchecked_ref::<HtmlElement>().focus().ok();
     }
+}
+
+/// Focuses an HTML or SVG element, and scrolls nothing.
+pub fn focus_without_scrolling(element: &Element) {
+    let options = FocusOptions::new();
+    options.set_prevent_scroll(true);
+    element.unchecked_ref::<HtmlElement>().focus_with_options(&options).ok();
 }
 
 /// Scrolls as little as is needed to show an element, without scrolling a host page.
