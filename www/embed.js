@@ -84,6 +84,17 @@ function ring() {
     shape("circle", { ...leader, r: 15, fill: "#e0993a" }));
 }
 
+/**
+ * Returns the script in a frame's URL if web servers would reject that URL for its length, and otherwise null.
+ * @param {string} address
+ */
+function longScript(address) {
+  const url = new URL(address);
+  // The fragment is not sent to the server.
+  url.hash = "";
+  return url.href.length > MAX_LINK_LENGTH ? url.searchParams.get("script") : null;
+}
+
 class RaftGlass extends HTMLElement {
   static observedAttributes = [...SWITCHES, ...VALUES, "id", "src", "clicker", "course", "script", "run", "title", "height"];
 
@@ -95,6 +106,8 @@ class RaftGlass extends HTMLElement {
   /** Holds the page's own picture, which replaces `#poster`. */
   #pagePoster = element("slot", { name: "poster" });
   #frame = null;
+  /** The `address` for which the frame was created. Its `src` lacks a long script. */
+  #frameAddress = "";
   /** Whether the frame answers calls. */
   #answers = false;
   /** Whether a run is open in it. */
@@ -151,7 +164,7 @@ class RaftGlass extends HTMLElement {
   disconnectedCallback() {
     this.#connection?.abort();
     // Moved, it is back already, and the browser loads its frame again.
-    this.#stop(this.isConnected && this.#frame?.getAttribute("src") === this.address);
+    this.#stop(this.isConnected && this.#frame !== null && this.#frameAddress === this.address);
     queueMicrotask(() => { if (!this.isConnected) this.#rejectAll({ message: "it was removed from its document" }); });
   }
 
@@ -218,7 +231,7 @@ class RaftGlass extends HTMLElement {
   }
 
   /** What the frame needs before it opens its run: see src/page/common/browser/host_settings.rs. */
-  #context() {
+  #context(script) {
     const context = new URLSearchParams({ ...this.#page(), course: course(this) });
     if (isInSlide(this)) context.set("slide", "");
     const { bytes } = this.#source;
@@ -226,6 +239,10 @@ class RaftGlass extends HTMLElement {
       const link = `?${new URLSearchParams({ script: decode(bytes) })}`;
       context.set("file", Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
       context.set("link", link.length <= MAX_LINK_LENGTH ? link : "");
+    }
+    if (script) {
+      context.set("script", script);
+      context.set("link", "");
     }
     const isFirstRun = this.#positionKey === null;
     this.#positionKey = this.hasAttribute("persist") ? "" : positionKey(this, this.address);
@@ -399,8 +416,11 @@ class RaftGlass extends HTMLElement {
     this.#dispatch("error", { message });
   }
 
-  #createFrame(src = this.address) {
-    this.#frame = element("iframe", { name: this.#context(), title: this.#title(), allow: "clipboard-write; fullscreen", src });
+  #createFrame(address = this.address) {
+    const script = longScript(address);
+    const src = script ? this.#addressWith("script", "") : address;
+    this.#frameAddress = address;
+    this.#frame = element("iframe", { name: this.#context(script), title: this.#title(), allow: "clipboard-write; fullscreen", src });
     // From here on the frame says itself how far it is.
     this.#frame.addEventListener("load", () => { this.#poster.hidden = true; });
     this.#box.prepend(this.#frame);
@@ -437,8 +457,8 @@ class RaftGlass extends HTMLElement {
   /** The frame has not become ready. */
   #despair() {
     const { silent, open } = this.#words();
-    this.#poster.replaceChildren(ring(), element("p", { textContent: silent }),
-      element("a", { href: this.address, target: "_blank", textContent: open }));
+    this.#poster.replaceChildren(ring(), element("p", { textContent: silent }));
+    if (!longScript(this.address)) this.#poster.append(element("a", { href: this.address, target: "_blank", textContent: open }));
     this.#poster.hidden = false;
     this.#lose({ message: LATE });
     this.#dispatch("error", { message: silent });

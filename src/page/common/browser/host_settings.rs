@@ -7,7 +7,8 @@
 //! | `course` | the hash of the course's name |
 //! | `slide` | present in a slide |
 //! | `file` | the bytes of the `src` file, one in each character |
-//! | `link` | the URL that opens that file as a full page; empty if it is too long |
+//! | `script` | the URL parameter of that name, if it would make the iframe's URL too long |
+//! | `link` | the URL that opens that file or script as a full page; empty if it is too long |
 //! | `position` | the lesson's position when the reader left the page |
 
 use web_sys::{UrlSearchParams, window};

@@ -1,6 +1,7 @@
 //! The page's URL, its query parameters and the tab's history.
 
 use super::single_file;
+use crate::page::common::browser::host_settings;
 use raftglass_embed::{self as embed, Options, Problem, ScriptSource};
 use raftglass_run::share::names_run;
 use web_sys::{History, window};
@@ -34,9 +35,17 @@ pub fn run_fragment() -> Option<String> {
     window()?.location().hash().ok().filter(|fragment| names_run(fragment))
 }
 
-/// Returns the options in the URL's query string, with the task of a saved page, and the problems to report.
+/// Returns the parameter `script` that the element has left out of the URL, because web servers would reject it.
+fn long_script() -> Option<String> {
+    let script = String::from(js_sys::encode_uri_component(&host_settings::get("script")?));
+    Some(format!("script={script}"))
+}
+
+/// Returns the options in the URL's query string, with the task of a saved page or an element's long script, and the
+/// problems to report.
 pub fn parse() -> (Options, Vec<Problem>) {
-    let (options, mut problems) = embed::parse(&format!("{}&{}", query(), saved_task().unwrap_or_default()));
+    let task = saved_task().or_else(long_script).unwrap_or_default();
+    let (options, mut problems) = embed::parse(&format!("{}&{task}", query()));
     if single_file::is_active() {
         // A file store adds parameters of its own, which may even have our names.
         problems.retain(|problem| !shows_saved_content() && !matches!(problem, Problem::Unknown { .. }));
