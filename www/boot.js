@@ -15,6 +15,7 @@
 
 const ENGLISH = {
   progress: (kilobytes) => `${kilobytes} kB`,
+  reason: (title, what) => `${title}. ${what}`,
   version: (version, engine) => `Raftglass ${version}` + (engine ? `, engine ${engine}` : ""),
   loading: "Loading…",
   fileNext: "Loading… Your file opens next.",
@@ -77,6 +78,7 @@ const ENGLISH = {
 
 const CHINESE = {
   progress: (kilobytes) => `${kilobytes} kB`,
+  reason: (title, what) => `${title}。${what}`,
   version: (version, engine) => `Raftglass ${version}` + (engine ? `，引擎 ${engine}` : ""),
   loading: "正在加载…",
   fileNext: "正在加载…随后打开你的文件。",
@@ -178,7 +180,7 @@ function cannotAnswer(message, answers = false) {
 
 /** Covers the page with what happened and what to do. */
 function cover(state, { title, what, todo }, ...rest) {
-  cannotAnswer(`${title}. ${what}`);
+  cannotAnswer(TEXT.reason(title, what));
   still?.remove();
   root.dataset.boot = state;
   document.getElementById("app").inert = true;

@@ -199,6 +199,18 @@ test("the word is not called stored if the storage is blocked or full", async (t
   assert.match(await store(full, "Zebra"), /^Not stored.*blocked or full/);
 });
 
+test("if the browser cannot run the figures, the form gives that reason", async (t) => {
+  const before = (page) => page.addInitScript(() => delete globalThis.WebAssembly);
+  const { page } = await open(t, "index.html", { before, troublesExpected: true });
+  assert.match(await store(page, "Zebra"), /^Not stored. Raftglass cannot run in this browser. It needs WebAssembly[^.]*. Reload, or try/);
+
+  const isOld = (page) => page.addInitScript(() => { CSS.supports = () => false; });
+  const { page: old } = await open(t, "zh.html", { before: isOld, troublesExpected: true });
+  await old.getByRole("textbox").fill("斑马");
+  await old.keyboard.press("Enter");
+  await soon(() => old.locator("output").textContent(), /^未能存储。此浏览器版本过旧，无法运行 Raftglass。它缺少/);
+});
+
 test("the open text is short, and has at most three new words before each figure", async (t) => {
   const { page } = await open(t, "index.html");
   for (const section of await page.locator("section:has(> figure)").all()) {

@@ -36,7 +36,7 @@ test("the two majorities are a still without JavaScript and in print", async (t)
 
   const { page } = await open(t, "index.html#overlap");
   await page.getByRole("button", { name: "S5" }).click();
-  for (const [event, expected, openRules] of [["beforeprint", EXAMPLE, 5], ["afterprint", ["", "", "", "", "blue"], 0]]) {
+  for (const [event, expected, openRules] of [["beforeprint", EXAMPLE, 6], ["afterprint", ["", "", "", "", "blue"], 0]]) {
     await page.evaluate((event) => dispatchEvent(new Event(event)), event);
     assert.deepEqual(await labels(page), expected);
     assert.equal(await page.locator("details[open]").count(), openRules);

@@ -5,6 +5,23 @@
 const cluster = /** @type {RaftGlassElement | null} */ (document.getElementById("your-word"));
 const firstCluster = /** @type {RaftGlassElement | null} */ (document.getElementById("first-cluster"));
 
+/** The first figure's latest error, in the page's language. */
+let figureError = "";
+firstCluster?.addEventListener("raft-error", ({ detail }) => { figureError = detail.message; });
+
+/**
+ * Returns whether a figure has started, once that is known.
+ * @param {RaftGlassElement} figure
+ */
+async function hasStarted(figure) {
+  try {
+    await figure.state();
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /**
  * Lets the reader watch a command reach the servers of the first figure. Returns false if they have no majority.
  * @param {RaftGlassElement} figure
@@ -31,6 +48,11 @@ async function storeWord(form, typed, figure) {
   const command = JSON.stringify(`set x ${word}`);
   const isSaved = async () => (await figure.state()).saved;
   output.value = output.dataset.pending ?? "";
+  // The first figure saves nothing, so another tab cannot be what stops it.
+  if (firstCluster && !await hasStarted(firstCluster)) {
+    output.value = output.dataset.unavailable?.replace("{reason}", () => figureError) ?? "";
+    return;
+  }
   try {
     if (firstCluster && !await showWrite(firstCluster, command)) {
       output.value = output.dataset.stopped ?? "";
