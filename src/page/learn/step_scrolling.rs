@@ -10,8 +10,8 @@ use web_sys::window;
 
 /// The selector of the row with *Next* or *Hint*.
 const BUTTONS: &str = ".lesson-go";
-/// The selector of the card of *Why?*.
-const REASON: &str = ".stage-card.reason";
+/// The selector of the reason why a challenge's goal can no longer be reached.
+const OBSTACLE: &str = ".goals + div > .bad";
 
 /// The part of a task that needs the reader's attention.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -57,6 +57,8 @@ impl StepScrolling {
         if is_new {
             scroll_to_each(match subject {
                 Subject::Step(_) if before.is_some() => &[".head", ".stage", BUTTONS, ".lesson-says > *"],
+                // A pause shows why playing on is futile, and the way back.
+                Subject::Move if before.is_some() && find(OBSTACLE).is_some() => &[BUTTONS, OBSTACLE],
                 Subject::Move if before.is_some() => &[],
                 Subject::Ring if before == Some(Subject::Move) => &[".stage"],
                 Subject::Result => &[BUTTONS, ".closing-note", ".goals + div", ".lesson-says .verdict"],
@@ -69,7 +71,7 @@ impl StepScrolling {
                 Subject::Step(_) => self.follow(BUTTONS, &[BUTTONS, ".lesson-says > *", ".stage-card"]),
                 // The logs get their height only after the first render.
                 _ if is_opening => self.follow(".goals", &[".head", ".goals", ".stage"]),
-                _ => self.follow(REASON, &[REASON]),
+                _ => {}
             }
         }
         self.opening_position = if is_opening { scroll_position() } else { None };

@@ -10,7 +10,7 @@ import { advanceUntil, browserFrames } from "../harness/frames.mjs";
 import { openHost } from "../harness/host.mjs";
 import { openCluster } from "../harness/open.mjs";
 import { soon } from "../harness/soon.mjs";
-import { SIZES, walk, wrongAnswers } from "../harness/task-layout.mjs";
+import { SIZES, outOfSight, walk, wrongAnswers } from "../harness/task-layout.mjs";
 import { press, shows } from "../harness/tasks.mjs";
 import { swipe } from "../harness/touch.mjs";
 
@@ -41,6 +41,17 @@ test("a challenge opens with its ring and goals, and after its hints the tapped 
   assert.deepEqual(await hintFaults(page), []);
   assert.deepEqual(await serverFaults(page, "S1"), []);
   assert.deepEqual(await cardFaults(page), []);
+});
+
+test("a pause brings the reason for a missed goal into sight, with the way back", async (t) => {
+  const page = await openChallenge(t, "unknown-outcome");
+  await page.locator('[data-server="S2"]').tap();
+  await page.locator(".deck .play").tap();
+  await shows(page, "The client already has its reply.");
+  const parts = ".lesson-says .bad, .lesson-go button";
+  assert.notDeepEqual(await outOfSight(page, parts), []);
+  await page.locator(".deck .play").tap();
+  await soon(() => outOfSight(page, parts), []);
 });
 
 test("a transition brings the ring into view, and then the verdict", async (t) => {
