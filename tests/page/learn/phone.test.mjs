@@ -45,7 +45,8 @@ test("a challenge opens with its ring and goals, and after its hints the tapped 
 
 test("a pause brings the reason for a missed goal into sight, with the way back", async (t) => {
   const page = await openChallenge(t, "unknown-outcome");
-  await page.locator('[data-server="S2"]').tap();
+  // The hints push the buttons below the window.
+  assert.deepEqual(await hintFaults(page), []);
   await page.locator(".deck .play").tap();
   await shows(page, "The client already has its reply.");
   const parts = ".lesson-says .bad, .lesson-go button";
