@@ -32,6 +32,7 @@ mod leader_logs;
 mod leaders;
 mod liveness;
 mod lost_terms;
+mod majorities;
 mod persistence;
 mod readings;
 pub(crate) mod replies;

@@ -28,6 +28,7 @@ mod killed_servers;
 mod last_seconds;
 mod leader_requests;
 mod library_habits;
+mod lone_applies;
 mod missing_senders;
 mod outcomes;
 mod packed_lists;

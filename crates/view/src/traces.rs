@@ -131,6 +131,7 @@ pub fn rule_lesson(test: &Test, judgement: &Judgement) -> Option<&'static Lesson
         (Fault::Answer { why: Some(Decision::RefuseStaleTerm { .. }), .. }, _) => "minority-leader",
         (Fault::NotElected { .. }, _) if old_vote(test, judgement).is_none() => "first-election",
         (Fault::NotCommitted { why: None, .. }, _) => "one-entry",
+        _ if test.applies_as_leader(test.events.get(event)?, fault) => "one-entry",
         _ => match lesson(fault)?.name {
             // Without a crash, a second vote is unrelated to the disk.
             "forgotten-vote"

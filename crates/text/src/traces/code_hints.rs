@@ -34,6 +34,9 @@ pub fn place_in_code(event: &Event, fault: &Fault) -> Label {
         (Fault::LostTerm { .. }, _) => label!("where your server saves and restores its term"),
         (Fault::Snapshot { mistake, .. }, _) => snapshots::place_in_code(*mistake),
         (Fault::NotCommitted { .. }, _) => label!("where your leader advances commitIndex"),
+        (Fault::AppliedEarly { .. }, _) => {
+            label!("where your server advances commitIndex and applies entries")
+        }
         (_, FaultPlace::Reply) if is_vote => label!("in your RequestVote handler"),
         (_, FaultPlace::Reply) => label!("in your AppendEntries handler"),
         (_, FaultPlace::Request) if is_vote => label!("where your server starts an election"),

@@ -23,6 +23,9 @@ pub fn finding(trace: &Trace, test: &Test, event: &Event, error: &Fault) -> Sent
         return Sentence::new("§5.3", trace.rename(&sentence));
     }
     let Sentence { mut sentence, section } = fault(trace, error);
+    if test.applies_as_leader(event, error) {
+        sentence = [&*sentence, t!("A leader must wait until a majority has confirmed the entry.")].join(" ");
+    }
     if test.compares_clocks(error) {
         sentence = [
             &*sentence,

@@ -1,10 +1,12 @@
 //! Checks the commands that servers apply to their state machines.
 
+use super::apply_order::own_events;
 use super::known_commit::{KnownCommit, declared_commit};
+use super::majorities::Majorities;
 use crate::facts::Facts;
 use crate::model::{Check, Coverage, EventKind, Fault, Request, SkipReason, Test};
 use raftglass_raft::{Body, Command, Index, Message, Payload, ServerId, Term};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Finds applies whose command differs from the first one applied at that index, by any server. Returns each
 /// fault with its index in `test.events`.
@@ -25,11 +27,11 @@ pub(crate) fn conflicting_commands(test: &Test) -> Vec<(usize, Fault)> {
     faults
 }
 
-/// Finds followers that apply an index above the highest commit index that they can have learned. Returns
-/// each fault with its index in `test.events`.
+/// Finds servers that apply an index above the highest commit index that they can know. Returns each fault
+/// with its index in `test.events`.
 ///
-/// A server counts as a follower from when it accepts an AppendEntries until it sends one. A leader that
-/// applies too early is detected through `leaderCommit` in its next request.
+/// A server counts as a follower from when it accepts an AppendEntries until it sends one. Any other server, such
+/// as a leader, is at fault only if no majority can have stored the entry.
 pub(crate) fn premature_applies(
     facts: &Facts<'_>,
     known_commit: &BTreeMap<ServerId, KnownCommit>,
@@ -39,6 +41,10 @@ pub(crate) fn premature_applies(
     let handled = test.calls().filter(|(_, call)| call.handled().is_some());
     let last_call: BTreeMap<ServerId, u64> =
         handled.filter_map(|(event, call)| Some((call.parties()?.1, event.time))).collect();
+    let majorities = Majorities::of(facts);
+    // Outside the test, calls may have no lines.
+    let during_test = own_events(facts).filter(|(_, event)| test.end.is_none_or(|end| event.time < end));
+    let during_test: BTreeSet<usize> = during_test.map(|(event_index, _)| event_index).collect();
     // The leader of each follower, with its term.
     let mut leaders: BTreeMap<ServerId, (ServerId, Term)> = BTreeMap::new();
     let mut faults = Vec::new();
@@ -56,20 +62,24 @@ pub(crate) fn premature_applies(
             }
             // The apply index may count only commands and skip no-ops, but it never exceeds the log index.
             EventKind::Apply { server, index, .. } if !test.details_of(event_index).is_replaced => {
-                let Some((leader, known)) = leaders.get(server).zip(known_commit.get(server)) else {
-                    continue;
-                };
+                let Some(known) = known_commit.get(server) else { continue };
                 let known = known.known_at(event.time);
                 if *index <= known.0 {
                     continue;
                 }
-                // The handler that committed the entry may not have written its line yet, so require a later
-                // call at this server.
-                let has_later_call = last_call.get(server).is_some_and(|last| *last > event.time);
-                let reason = (facts.hidden_commit(*leader, Index(*index), event.time))
-                    .or((!facts.is_numbered).then_some(SkipReason::Unnumbered))
-                    .or(facts.sends_snapshots.then_some(SkipReason::Snapshot))
-                    .or((!has_later_call).then_some(SkipReason::UncertainState));
+                let reason = if let Some(leader) = leaders.get(server) {
+                    // The handler that committed the entry may not have written its line yet, so require a later
+                    // call at this server.
+                    let has_later_call = last_call.get(server).is_some_and(|last| *last > event.time);
+                    (facts.hidden_commit(*leader, Index(*index), event.time))
+                        .or((!facts.is_numbered).then_some(SkipReason::Unnumbered))
+                        .or(facts.sends_snapshots.then_some(SkipReason::Snapshot))
+                        .or((!has_later_call).then_some(SkipReason::UncertainState))
+                } else if during_test.contains(&event_index) && !majorities.may_have(*index, event.time) {
+                    majorities.hidden_explanation(*server, *index, event)
+                } else {
+                    continue;
+                };
                 match reason {
                     Some(reason) => coverage.limit(Check::Applies, reason, Some(event.line)),
                     None => faults

@@ -1,4 +1,4 @@
-//! Finds recorded facts that bear on a fault: a restart before it, or a reply that misled a leader.
+//! Finds recorded facts that bear on a fault: a restart before it, its server's role, or a reply that misled a leader.
 
 use crate::model::{Event, EventKind, Fault, SavedState, Test};
 use raftglass_raft::{Decision, Index, ServerId, ServerSet};
@@ -47,6 +47,25 @@ impl Test {
             has_run.insert(server);
         }
         restarts.into_iter().max_by_key(|(server, _, is_empty)| (*is_empty, *server == fault.server()))
+    }
+
+    /// Returns whether the `fault` in `event` is an early apply by a leader: its server has sent a request in a later
+    /// term than any AppendEntries that it has accepted, and leads that term.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn applies_as_leader(&self, event: &Event, fault: &Fault) -> bool {
+        let Fault::AppliedEarly { server, .. } = *fault else { return false };
+        let (mut own_term, mut followed_term) = (None, None);
+        for (_, call, message) in self.messages().filter(|(_, call, _)| call.sent <= event.time) {
+            if message.from == server {
+                own_term = own_term.max(Some(message.term));
+            } else if message.to == server && call.prev_log().is_some() && call.is_accepted() {
+                followed_term = followed_term.max(Some(message.term));
+            }
+        }
+        let mut appends = self.messages().filter(|(_, call, _)| call.prev_log().is_some());
+        own_term > followed_term
+            && appends.any(|(.., message)| message.from == server && Some(message.term) == own_term)
     }
 
     /// Returns the follower and the line of a reply that names more entries than its request confirms, if such

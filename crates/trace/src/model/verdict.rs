@@ -191,13 +191,13 @@ pub enum Fault {
         /// The command that `other` applied.
         before: Command,
     },
-    /// A follower applies an entry that it cannot know to be committed.
+    /// A follower applies an entry that it cannot know to be committed, or a leader one that no majority has.
     AppliedEarly {
-        /// The follower.
+        /// The server that applied the entry.
         server: ServerId,
         /// The applied index, as written in the trace.
         index: u64,
-        /// The highest index that the follower can know to be committed.
+        /// The highest index that the server can know to be committed.
         known: Index,
     },
     /// A server applies a snapshot that ends before an entry that it has already applied (§7).

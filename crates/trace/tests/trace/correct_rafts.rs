@@ -16,7 +16,7 @@ mod style;
 use encoding::Spare;
 use raftglass_test_support::seeds;
 use raftglass_trace::{Check, Event, EventKind, Fault, Judgement, Request, Trace, Verdict};
-use scenario::{EARLIER_RUN, Loss, Sample, Scenario};
+use scenario::{EARLIER_RUN, Loss, Sample, Scenario, trace_with_lone_applies};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::ops::Range;
@@ -166,6 +166,29 @@ fn the_judge_accuses_no_correct_raft() {
     for (name, (judged, all)) in replies {
         assert!(all > 0 && judged * 4 >= all * 3, "{name}: only {judged} of {all} replies are judged");
     }
+}
+
+#[test]
+fn a_leader_that_applies_alone_is_found_at_its_first_apply() {
+    let (mut found, mut all) = (0, 0);
+    seeds::for_each(0..seeds::count(40).max(40), |seed| {
+        let text = trace_with_lone_applies(seed);
+        let test = &Trace::read(text.as_bytes()).expect("a trace").tests[0];
+        let Some(apply) = test.events.iter().position(|event| matches!(event.what, EventKind::Apply { .. }))
+        else {
+            return;
+        };
+        let judgement = test.judge();
+        let is_found =
+            matches!(judgement.fault(), Some((event, Fault::AppliedEarly { .. })) if event == apply);
+        let mut unchecked = judgement.coverage.unchecked_by(Check::Applies);
+        let is_named = unchecked.any(|item| item.line == Some(test.events[apply].line));
+        assert!(is_found || is_named, "seed {seed}: {:?}", judgement.fault());
+        found += usize::from(is_found);
+        all += 1;
+    });
+    println!("{found} of {all} are found");
+    assert!(!seeds::are_fixed() || all >= 30 && found * 4 >= all * 3, "{found} of {all}");
 }
 
 #[test]

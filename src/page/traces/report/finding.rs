@@ -100,6 +100,8 @@ fn view_fault(
     let numbers = comparisons(trace, fault);
     // The lesson for `NotElected` only applies if a vote from an earlier term was counted.
     let lesson = lesson(fault).filter(|_| stale_vote.is_some() || !matches!(fault, Fault::NotElected { .. }));
+    // The lesson for `AppliedEarly` is about a follower.
+    let lesson = lesson.filter(|_| !test.applies_as_leader(event, fault));
     html! {
         <>
             if let Some(stale_vote) = stale_vote {

@@ -363,7 +363,9 @@ impl Cluster {
             match output {
                 Output::Send(request) => self.schedule(300, Step::Send(request, incarnation)),
                 Output::Apply(index, entry) => {
-                    self.safety.applied(index, entry, disk.term);
+                    if !self.style.applies_alone {
+                        self.safety.applied(index, entry, disk.term);
+                    }
                     if let Some(command) = entry.command {
                         let record = Record::Apply { at: id, index, command };
                         // Every other incarnation is slow, so that its successor overtakes it.

@@ -122,6 +122,22 @@ impl Sample {
     }
 }
 
+/// Returns the complete trace of a Raft in a random style, whose leaders apply each entry as soon as they append it.
+pub fn trace_with_lone_applies(seed: u64) -> String {
+    let random = &mut Random::new(seed);
+    // A snapshot or a delay would excuse these applies, and an index from 0 would pass for that of the previous entry.
+    let style = Style {
+        applies_alone: true,
+        snapshot_every: None,
+        applies_late: false,
+        from_zero: false,
+        ..Style::random(random)
+    };
+    let hook = Hook { style, run: Some("run"), has_groups: false, has_details: true, has_service: false };
+    let lines = hook.write(&Cluster::run(0, style, random.fork()).lines, |_| true);
+    lines.into_iter().map(|(_, text)| text + "\n").collect()
+}
+
 /// Runs all groups. Returns their lines in the order of writing, and the cases that occurred.
 fn run_test(scenario: &Scenario, random: &mut Random) -> (Vec<Line>, BTreeSet<&'static str>) {
     let (mut lines, mut covered) = (Vec::new(), BTreeSet::new());

@@ -67,8 +67,10 @@ pub struct Server {
     random: Random,
     pub disk: Disk,
     role: Role,
-    /// Index of the last entry that is committed and applied.
+    /// Index of the last entry that is committed.
     commit: usize,
+    /// Index of the last entry that is applied. It exceeds `commit` only through `Style::applies_alone`.
+    applied: usize,
     /// Time of the next heartbeat of a leader, or else of the election timeout.
     deadline: u64,
     /// Time until which pre-votes are refused, because a leader has sent a request.
@@ -93,6 +95,7 @@ impl Server {
             deadline: now + random.range(ELECTION_TIMEOUT),
             random,
             commit: disk.log.snapshot.index,
+            applied: disk.log.snapshot.index,
             disk,
             role: Role::Follower,
             has_leader_until: 0,
@@ -132,6 +135,9 @@ impl Server {
     pub fn propose(&mut self, command: Option<u64>) {
         if self.is_leader() {
             self.disk.log.overwrite(self.disk.log.last().index + 1, Entry { term: self.disk.term, command });
+            if self.style.applies_alone {
+                self.apply_up_to(self.disk.log.last().index);
+            }
             if self.style.sends_at_once {
                 self.replicate_to_all();
             }
@@ -168,7 +174,7 @@ impl Server {
                 self.follow_leader(now);
                 if last.index > self.commit {
                     self.disk.log.compact(*last);
-                    self.commit = last.index;
+                    (self.commit, self.applied) = (last.index, last.index);
                     self.outputs
                         .extend([Output::ApplySnapshot(*last), Output::Covered("installed snapshot")]);
                 }
@@ -308,13 +314,18 @@ impl Server {
         }
     }
 
+    fn apply_up_to(&mut self, index: usize) {
+        while self.applied < index {
+            self.outputs.push(Output::Apply(self.applied + 1, self.disk.log.after(self.applied)[0]));
+            self.applied += 1;
+        }
+    }
+
     /// Applies the entries up to `index`, and takes a snapshot if one is due.
     fn commit_up_to(&mut self, index: usize) {
+        self.commit = self.commit.max(index);
+        self.apply_up_to(self.commit);
         let log = &mut self.disk.log;
-        while self.commit < index {
-            self.outputs.push(Output::Apply(self.commit + 1, log.after(self.commit)[0]));
-            self.commit += 1;
-        }
         if self.style.snapshot_every.is_some_and(|every| self.commit >= log.snapshot.index + every) {
             log.compact(log.id_at(self.commit).unwrap());
             self.outputs.push(Output::TakeSnapshot(self.commit));

@@ -41,6 +41,8 @@ pub struct Style {
     /// Whether a restarted server applies the snapshot from its disk.
     pub applies_own_snapshot: bool,
     pub encoding: Encoding,
+    /// A planted fault, which no random style has: a leader applies each entry as soon as it appends it.
+    pub applies_alone: bool,
 }
 
 /// The requests that a server sends to itself.
@@ -100,6 +102,7 @@ impl Style {
             saves_snapshot_second: random.percent(30),
             applies_own_snapshot: random.percent(30),
             encoding: Encoding::random(random),
+            applies_alone: false,
         }
     }
 }

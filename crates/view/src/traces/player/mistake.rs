@@ -146,7 +146,10 @@ fn handler(test: &Test, event: usize, fault: &Fault, trigger: Trigger) -> Option
             Fault::OldTerm { .. } | Fault::NotSaved { .. } | Fault::AppliedEarly { .. },
             Trigger::Request(_),
         ) => Some("request"),
-        (Fault::NotElected { .. } | Fault::NotCommitted { .. }, Trigger::Reply(_)) => Some("reply"),
+        (
+            Fault::NotElected { .. } | Fault::NotCommitted { .. } | Fault::AppliedEarly { .. },
+            Trigger::Reply(_),
+        ) => Some("reply"),
         _ => None,
     }
 }
