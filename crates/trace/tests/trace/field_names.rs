@@ -144,6 +144,27 @@ fn clear_names_tolerate_many_violations() {
 }
 
 #[test]
+fn a_named_term_is_recognized_although_most_replies_have_a_later_one() {
+    let mut lines = TraceBuilder::replicated("retries", 1);
+    lines.vote(1, 2, 2, (1, 1), (2, true));
+    for _ in 0..6 {
+        lines.append((0, 2, 1), (1, 1), &[], 0, (2, false));
+        lines.vote(0, 2, 1, (0, 0), (2, false));
+    }
+    let with_term =
+        |text: &str, fields: &str| text.replace(r#""reply":{"Term":"#, &format!(r#""reply":{{{fields}:"#));
+    let correct = lines.text.clone();
+    lines.vote(0, 2, 2, (1, 1), (2, true));
+    for fields in [r#""ReplyTerm""#, r#""current_term""#, r#""ConflictTerm":0,"FollowerTerm""#] {
+        assert_eq!(summarize(&with_term(&correct, fields)), Summary::Right, "{fields}");
+        assert_eq!(summarize(&with_term(&lines.text, fields)), Summary::Wrong, "{fields}");
+    }
+    for fields in [r#""X""#, r#""ConflictTerm""#] {
+        assert_eq!(summarize(&with_term(&correct, fields)), Summary::Inconclusive, "{fields}");
+    }
+}
+
+#[test]
 fn from_field_overrides_sender_in_arguments() {
     // The leader's ID is omitted.
     let text = TraceBuilder::replicated("no leader", 2).text.replace("\"LeaderId\":0,", "");

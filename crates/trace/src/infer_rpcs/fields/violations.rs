@@ -1,7 +1,8 @@
 //! Counts the sampled calls that would violate an invariant of Raft under an assignment of roles.
 
 use super::roles::Assignment;
-use super::samples::{Cell, RpcSamples};
+use super::samples::{Cell, RpcSamples, Table};
+use crate::infer_rpcs::rpc_and_field_names::names_other_value;
 use crate::model::FieldMeaning;
 use std::collections::BTreeMap;
 
@@ -90,8 +91,8 @@ pub(crate) fn snapshot_violations(calls: &RpcSamples, fields: &Assignment) -> us
 
 /// Counts the sampled replies that are implausible if `fields` gives the right columns for their term and
 /// result: positive in a term other than the request's, or a rejection at the start of the log in the same
-/// term. All replies count if fewer than half have the request's term, or if an AppendEntries rarely succeeds
-/// according to a column whose name does not suggest a result.
+/// term. All replies count if fewer than half have the request's term in a column whose name does not
+/// identify a term, or if an AppendEntries rarely succeeds according to one whose name does not suggest a result.
 ///
 /// `term_column` and `prev_log` are the columns of the request's term and `prevLogIndex`.
 pub(crate) fn reply_violations(
@@ -124,7 +125,17 @@ pub(crate) fn reply_violations(
     if prev_log.is_some() && is_unnamed && positive * 4 < same {
         return replies;
     }
-    if term.is_none() || same * 2 >= replies { violations } else { replies }
+    // Most replies have another term if a deposed leader repeats its requests.
+    let is_identified = term.is_none() || term == named_term_column(&calls.replies);
+    if is_identified || same * 2 >= replies { violations } else { replies }
+}
+
+/// Returns the only column whose name suggests the current term.
+fn named_term_column(table: &Table) -> Option<usize> {
+    let mut columns = (0..table.columns()).filter(|column| {
+        table.meaning(*column) == Some(FieldMeaning::Term) && !names_other_value(&table.names[*column])
+    });
+    columns.next().filter(|_| columns.next().is_none())
 }
 
 /// Counts the sampled entries whose supposed term (the column in `fields`) is outside 1 to the request's
