@@ -147,7 +147,7 @@ pub fn failure(failure: &Failure) -> String {
     }
 }
 
-pub(crate) fn applied_no_op(server: &str, index: u64) -> String {
+fn applied_no_op(server: &str, index: u64) -> String {
     t!("{server} applied a no-op at index {index}; the lab's tests need logs without no-ops", server, index)
 }
 

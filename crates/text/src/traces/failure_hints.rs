@@ -3,7 +3,6 @@
 use super::{failure_message, hangs};
 use crate::common::servers::server_list;
 use crate::common::units::grouped;
-use crate::lab::applied_no_op;
 use crate::{Label, Numbering};
 use raftglass_trace::{Hint, Judgement, Test, TestOutcome, Trace};
 
@@ -153,7 +152,10 @@ fn hint(trace: &Trace, hint: &Hint) -> String {
              reply advances nextIndex.",
             line, leader = trace.name_of(leader), follower = trace.name_of(follower), count
         ),
-        Hint::NoOp { server, index } => t!("{text}.", text = applied_no_op(&trace.name_of(server), index)),
+        Hint::NoOp { server, index } => t!(
+            "{server} has a no-op as entry number {index} of its log; the lab's tests need logs without no-ops.",
+            server = trace.name_of(server), index
+        ),
         Hint::Paced(pace) => hangs::pace(trace, &pace),
     }
 }

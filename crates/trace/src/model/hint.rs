@@ -128,11 +128,11 @@ pub enum Hint {
         /// Line number of the first.
         line: usize,
     },
-    /// A server applies a no-op, which MIT's tests of Raft do not expect.
+    /// A server applies or sends a no-op, which MIT's tests of Raft do not expect.
     NoOp {
         /// The server.
         server: ServerId,
-        /// The index, as written in the trace.
+        /// The index as the tester counts it: that of the apply, or else the position in the log, from 1.
         index: u64,
     },
 }

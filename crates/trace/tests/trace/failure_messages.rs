@@ -140,3 +140,16 @@ fn a_no_op_is_a_hint_only_if_it_may_have_failed_the_test() {
         assert_eq!(hints(&lines), Vec::from_iter(is_hinted.then_some(no_op)), "{name}: {message:?}");
     }
 }
+
+#[test]
+fn a_no_op_that_is_only_sent_is_a_hint_unless_applies_count_only_commands() {
+    for (applied_index, is_hinted) in [(2, true), (1, false)] {
+        let mut lines = TraceBuilder::replicated("Test (3B): agreement", 2);
+        lines.text = lines.text.replace(r#""Command":1"#, r#""Command":null"#);
+        lines.apply(0, applied_index, "2");
+        fail(&mut lines, "apply error: server 0 apply out of order 2");
+        lines.end(true);
+        let no_op = Hint::NoOp { server: ServerId::new(1).unwrap(), index: 1 };
+        assert_eq!(hints(&lines), Vec::from_iter(is_hinted.then_some(no_op)), "{applied_index}");
+    }
+}
