@@ -4,14 +4,10 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"runtime"
 	"testing"
 )
 
 func TestLaterProcessSharesTheClock(t *testing.T) {
-	if runtime.GOOS != "linux" {
-		t.Skip("other systems use the wall clock")
-	}
 	if os.Getenv("PRINT_TIME") != "" {
 		fmt.Println(micros())
 		return
