@@ -286,6 +286,19 @@ done
 [ "$groups" -eq 0 ] || records="$records\"groups\""
 printf '\nfunc init() { glassRecords = []string{%s} }\n' "${records%, }" >>labrpc/raftglass.go
 
+# A tester with renamed identifiers matches no pattern for the start line.
+unstarted=
+grep -qs 'labrpc\.GlassStart(' raft*/*.go tester*/*.go || unstarted=" Raft's tester"
+for f in kvraft/config.go shard*/config.go; do
+	[ ! -f "$f" ] || grep -q 'labrpc\.GlassStart(' "$f" || unstarted="${unstarted:+$unstarted,} $f"
+done
+[ -z "$unstarted" ] || cat >&2 <<EOF
+No place was found for the "start" line in:$unstarted. Without it, faults such as applies out of order are missed.
+Add this line by hand, just before the tester creates a server, and again after each run of this script:
+  labrpc.GlassStart(ends, 0, i, persister) // raftglass
+Use the tester's names for the ends to the server's peers, its group (or 0), its number and its Persister.
+EOF
+
 # A test that the lab has: of part B, as labs call it now, else the first about agreement, else the first of all.
 raft=$(ls -d raft1 raft 2>/dev/null | head -n 1)
 tests=$(sed -n 's/^func \(Test[A-Za-z0-9_]*\)(.*/\1/p' "${raft:-raft}"/*_test.go 2>/dev/null) || true

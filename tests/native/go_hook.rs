@@ -169,6 +169,28 @@ fn the_three_files_of_older_download_commands_suffice() {
 }
 
 #[test]
+fn a_missing_place_for_the_start_line_is_reported() {
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("hook/raftglass.sh");
+    let renamed = LAB[1].1.replace("ends", "peers");
+    for (change, place) in [
+        (LAB[1], None),
+        (SHARD_TESTER, None),
+        ((LAB[1].0, renamed.as_str()), Some("in: Raft's tester.")),
+        (("kvraft/config.go", "package kvraft\n"), Some("in: kvraft/config.go.")),
+    ] {
+        let lab = write_lab("start", &[&LAB[..], &[change]].concat());
+        let output = Command::new("sh").arg(&script).arg(&lab).output().expect("a shell");
+        let notes = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.success(), "{output:?}");
+        match place {
+            Some(place) => assert!(notes.contains(place) && notes.contains("labrpc.GlassStart("), "{notes}"),
+            None => assert_eq!(notes, ""),
+        }
+        fs::remove_dir_all(lab).expect("a removable folder");
+    }
+}
+
+#[test]
 fn hook_installs_and_uninstalls() {
     let lab = write_lab("install", &LAB);
     let read = |file: &str| fs::read_to_string(lab.join(file)).expect("a file");
