@@ -14,6 +14,7 @@ mod completions;
 mod definitions;
 mod error_formatting;
 mod exam;
+mod file_endings;
 #[cfg(test)]
 #[cfg(not(target_arch = "wasm32"))]
 mod help_tests;

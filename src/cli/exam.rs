@@ -3,6 +3,7 @@
 
 use super::check::parse_trace;
 use super::error_formatting::{escape_control, fail, fail_at, read_error_message};
+use super::file_endings::FileFormat;
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::outcome::Outcome;
 use super::parser::Values;
@@ -85,11 +86,13 @@ impl ExamArgs {
     pub(super) fn run(self, host: &mut dyn Host) -> Outcome {
         let output = self.output.as_deref();
         if let Some(file) = &self.solve {
-            let (solved, outcome) = solve(file, self.format == Format::Json, host);
+            let as_json = self.format == Format::Json;
+            let (solved, outcome) = solve(file, as_json, host);
+            let format = if as_json { FileFormat::Json } else { FileFormat::Text };
             return if solved.is_empty() {
                 outcome
             } else {
-                outcome.max(write_or_print(&solved, output, host))
+                outcome.max(write_or_print(&solved, format, output, host))
             };
         }
         if self.study {
@@ -107,7 +110,7 @@ impl ExamArgs {
         if exam.repeats_questions() {
             host.print_error(&format!("note: {}", labels::REPEATS));
         }
-        let text = match self.format {
+        let (text, format) = match self.format {
             Format::Paper => {
                 let output = output.unwrap_or("exam.html");
                 let name = output.strip_suffix(".html").unwrap_or(output);
@@ -125,21 +128,21 @@ impl ExamArgs {
                     host,
                 );
             }
-            Format::Moodle => exam::moodle(&exam),
-            Format::Gift => exam::gift(&exam),
+            Format::Moodle => (exam::moodle(&exam), FileFormat::Moodle),
+            Format::Gift => (exam::gift(&exam), FileFormat::Gift),
             Format::Json => {
                 let versions = (0..exam.versions).flat_map(|version| exam.version(version));
-                versions.map(|question| exam::json(&question) + "\n").collect()
+                (versions.map(|question| exam::json(&question) + "\n").collect(), FileFormat::Json)
             }
         };
-        write_or_print(&text, output, host)
+        write_or_print(&text, format, output, host)
     }
 }
 
 /// Writes `text` to the file `output`, or prints it if there is none.
 ///
 /// Shell redirection is no substitute: Windows PowerShell would write UTF-16, which Moodle rejects.
-fn write_or_print(text: &str, output: Option<&str>, host: &mut dyn Host) -> Outcome {
+fn write_or_print(text: &str, format: FileFormat, output: Option<&str>, host: &mut dyn Host) -> Outcome {
     let Some(file) = output else {
         host.print(text.trim_end());
         return Outcome::Passed;
@@ -147,6 +150,7 @@ fn write_or_print(text: &str, output: Option<&str>, host: &mut dyn Host) -> Outc
     let outcome = write(&[(file, text)], host);
     if outcome == Outcome::Passed {
         host.print(&labels::saved(file));
+        format.check_ending(file, host);
     }
     outcome
 }
@@ -258,6 +262,7 @@ fn write_exam(
     if !names.is_empty() {
         host.print(&labels::each_version(&names.join(", ")));
     }
+    FileFormat::Html.check_ending(output, host);
     Outcome::Passed
 }
 

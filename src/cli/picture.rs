@@ -1,6 +1,7 @@
 //! `raftglass picture`: draws part of a run as an animated SVG, or one moment as a still SVG.
 
 use super::error_formatting::{escape_control, fail_at};
+use super::file_endings::names_media_format;
 use super::host::Host;
 use super::lesson_names::BuiltIn;
 use super::outcome::Outcome;
@@ -13,10 +14,6 @@ use raftglass_sim::{Micros, ReplayEnd, World};
 use raftglass_text::share::picture as labels;
 use raftglass_text::{self as text, Label, cli};
 use raftglass_view::share::picture::{self, Clip, Picture};
-
-/// Extensions of image, video and document formats. Any other name is accepted for the output file.
-const OTHER_FORMATS: &str = "apng avi avif bmp doc docx emf eps gif heic heif ico jfif jpeg jpg jxl key m4v mkv mov mp4 \
-    mpeg mpg odg odp ogv pdf png ppt pptx ps svgz tif tiff webm webp wmf wmv";
 
 /// Arguments of `raftglass picture`.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -41,7 +38,7 @@ impl PictureArgs {
         };
         let speed =
             values.text("speed").map(|text| Speed::parse(text).ok_or_else(|| labels::NO_SPEED.to_string()));
-        if let Some(file) = values.text("output").filter(|file| names_other_format(file)) {
+        if let Some(file) = values.text("output").filter(|file| names_media_format(file)) {
             return Err(labels::only_svg(file));
         }
         if values.has("still") && (values.has("from") || values.has("speed")) {
@@ -143,11 +140,6 @@ impl PictureArgs {
 pub(super) fn file_stem(file: &str) -> Option<&str> {
     let name = file.rsplit(['/', '\\']).next().filter(|name| *name != "-")?;
     Some(name.rsplit_once('.').map(|(stem, _)| stem).filter(|stem| !stem.is_empty()).unwrap_or(name))
-}
-
-fn names_other_format(file: &str) -> bool {
-    let Some((_, extension)) = file.rsplit_once('.') else { return false };
-    OTHER_FORMATS.split(' ').any(|format| format.eq_ignore_ascii_case(extension))
 }
 
 /// Returns the script and title of a built-in lesson, or of a challenge without its solution.

@@ -1,6 +1,7 @@
 //! `raftglass storyboard`: writes every step of a lesson or challenge into one HTML file.
 
 use super::error_formatting::{escape_control, fail_at};
+use super::file_endings::FileFormat;
 use super::host::Host;
 use super::lesson_names::BuiltIn;
 use super::outcome::Outcome;
@@ -54,7 +55,10 @@ impl StoryboardArgs {
         match self.output.clone().unwrap_or_else(|| self.form.file_name(stem)).as_str() {
             "-" => host.print(storyboard.document().trim_end()),
             file => match host.write(file, storyboard.document().as_bytes()) {
-                Ok(()) => host.print(&escape_control(&labels::written(file))),
+                Ok(()) => {
+                    host.print(&escape_control(&labels::written(file)));
+                    FileFormat::Html.check_ending(file, host);
+                }
                 Err(message) => return fail_at(name, &cli::not_written(file, &message), host),
             },
         }

@@ -240,6 +240,17 @@ pub const QUESTIONS_UNCHECKED: Label = label!(
     "the kind and number of questions were not checked. To check them, write practice=elected*5, for example"
 );
 
+pub const PLAIN_TEXT: Label = label!("plain text");
+pub const PRINT_TO_PDF: Label = label!("For a PDF, open that file in a browser, and print it.");
+
+pub fn other_ending(format: &str, ending: &str) -> String {
+    t!(
+        "this file contains {format}, which its name does not match. Use a name that ends in .{ending}.",
+        format,
+        ending
+    )
+}
+
 pub fn one_file_at_a_time(file: &str) -> String {
     t!("{file} is a file. Check each file with a command of its own", file)
 }

@@ -90,3 +90,30 @@ fn says_when_only_the_beginning_of_a_trace_is_read() {
     assert!(asked.errors.starts_with("long.jsonl: note: the trace exceeds the limit of "), "{asked:?}");
     assert!(asked.errors.ends_with(" only up to line 1000000\n"), "{asked:?}");
 }
+
+#[test]
+fn a_name_of_another_format_is_written_with_a_warning() {
+    for (options, file, advice) in [
+        (&[][..], "midterm.PDF", Some("ends in .html. For a PDF")),
+        (&[], "midterm.docx", Some("ends in .html.")),
+        (&[], "midterm.xml", Some("ends in .html.")),
+        (&["--moodle"], "midterm.json", Some("ends in .xml.")),
+        (&["--gift"], "midterm.xml", Some("ends in .txt.")),
+        (&["--json"], "midterm.html", Some("ends in .json.")),
+        (&[], "midterm.htm", None),
+        (&[], "midterm.2027", None),
+        (&["--moodle"], "midterm.xml", None),
+    ] {
+        let folder = TestDir::new();
+        let printed =
+            folder.run(&[&["exam", "--questions", "1", "--seed", "71", "-o", file], options].concat(), "");
+        assert!(printed.status == Some(0) && folder.0.join(file).exists(), "{printed:?}");
+        match advice {
+            Some(advice) => assert!(
+                printed.errors.starts_with(&format!("{file}: warning: ")) && printed.errors.contains(advice),
+                "{printed:?}"
+            ),
+            None => assert_eq!(printed.errors, ""),
+        }
+    }
+}

@@ -23,6 +23,15 @@ fn writes_both_forms_beside_each_other() {
 }
 
 #[test]
+fn a_name_of_another_format_is_written_with_a_warning() {
+    let folder = TestDir::new().with_file("a.raft", LESSON);
+    let result = folder.run(&["storyboard", "a.raft", "-o", "a.pdf"], "");
+    assert!(result.errors.starts_with("a.pdf: warning: this file contains HTML"), "{result:?}");
+    assert_eq!(result.status, Some(0));
+    assert!(fs::read_to_string(folder.0.join("a.pdf")).expect("a storyboard").contains("<h1>"));
+}
+
+#[test]
 fn accepts_a_built_in_name_and_standard_input() {
     let folder = TestDir::new();
     assert!(folder.run(&["storyboard", "challenge=elect-s3", "-o", "-"], "").output.contains("<h2>Solution"));
