@@ -131,6 +131,9 @@ impl GradesDialog {
                         { button.primary().view(on) }
                     </div>
                     { for self.table.notes().into_iter().map(|note| html! { <p class="grades-note">{ note }</p> }) }
+                    if self.table.depends_on_guess() {
+                        <p class="grades-note">{ text::CHOOSE_THE_COLUMN }</p>
+                    }
                     if !is_pending {
                         { self.grades() }
                     }

@@ -63,8 +63,7 @@ fn detects_separator_and_code_columns() {
         graded_lines("figure-8", "answers=1.1.1,answers=2.2.2,Ann\n")[1],
         format!(
             "answers=1.1.1,answers=2.2.2,Ann,3,3,\"{NO_LESSON}; the best of several different codes counts; \
-             columns 1, 2 give different points, and column 2 counted. \
-             Choose the students' column in the page's menu or the CLI (--column)\""
+             from column 2\""
         )
     );
 }

@@ -97,7 +97,7 @@ fn columns_that_cannot_be_told_apart_give_no_points() {
         let printed = grade(&format!("Name\tA\tB\n{}", format!("Ann\t{TWO}\t{FULL}\n").repeat(students)));
         assert_eq!(column(&printed.output, "points"), vec![""; students]);
         assert!(
-            printed.output.contains("2 (A), 3 (B) give different points, and none counted"),
+            printed.output.contains("column 2 (A) would score 2; column 3 (B) would score 3"),
             "{printed:?}"
         );
         assert_eq!(printed.status, Some(2));
@@ -109,29 +109,53 @@ fn only_different_codes_in_a_row_get_a_remark() {
     let printed = grade(&format!("Name\tFirst\tSecond\nAnn\t{TWO}\t{FULL}\nBo\t{ZERO}\tAgain ({ZERO})\n"));
     assert_eq!(column(&printed.output, "points"), ["3", "0"]);
     let remarks = column(&printed.output, "remark");
-    assert!(remarks[0].starts_with("the best of several different codes counts; columns"), "{printed:?}");
+    assert_eq!(remarks[0], "the best of several different codes counts; from column 3 (Second)");
     assert_eq!(remarks[1], "");
 }
 
 #[test]
-fn a_row_whose_columns_disagree_names_them_and_the_one_that_counted() {
+fn a_row_whose_columns_disagree_names_the_one_that_counted() {
     let rows = format!("A\t{TWO}\t\nB\tThe page did not load\tIt is {FULL}\nC\t{FULL}\t{FULL}\nD\t\t\n");
     let folder = TestDir::new().with_file("list.csv", format!("Name\tCode\tFeedback\n{rows}"));
-    let remark = |counted| {
-        format!(
-            "columns 2 (Code), 3 (Feedback) give different points, and column {counted} counted. \
-             Choose the students' column in the page's menu or the CLI (--column)"
-        )
-    };
     let guessed = folder.run(&["result", "figure-8", "list.csv"], "");
     assert_eq!((column(&guessed.output, "points"), guessed.status), (vec!["2", "3", "3", ""], Some(1)));
     assert_eq!(
         column(&guessed.output, "remark"),
-        [&remark("2 (Code)"), &remark("3 (Feedback)"), "", "no code"]
+        ["from column 2 (Code)", "from column 3 (Feedback)", "", "no code"]
+    );
+    assert_eq!(guessed.errors.matches("--column").count(), 1, "{guessed:?}");
+    assert!(
+        guessed.errors.contains("Automatic, suits lists in which students answered in different columns")
     );
     let chosen = folder.run(&["result", "figure-8", "list.csv", "--column", "Code"], "");
     assert_eq!(column(&chosen.output, "points"), ["2", "", "3", ""]);
-    assert!(!chosen.output.contains("column"), "{chosen:?}");
+    assert_eq!(
+        column(&chosen.output, "remark"),
+        ["", "the student's cell has nothing to grade", "", "no code"]
+    );
+    assert_eq!(chosen.errors, "");
+}
+
+#[test]
+fn a_row_names_an_ignored_column_only_if_that_would_score_more() {
+    let rows = [FULL, ZERO, "-"].map(|code| format!("A\t{code}\t{TWO}\n")).concat();
+    let printed = grade(&format!("Name\tCode\tExample\n{rows}"));
+    assert_eq!(
+        column(&printed.output, "remark"),
+        [
+            "from column 2 (Code)",
+            "from column 2 (Code); column 3 (Example) would score 2",
+            "column 3 (Example) would score 2"
+        ]
+    );
+}
+
+#[test]
+fn a_single_student_gets_no_note_about_all_rows() {
+    let printed = grade(&format!("Name\tGrade\tResponse 1\nAnn\t-\t{FULL}\n"));
+    assert_eq!((column(&printed.output, "points"), printed.status), (vec!["3"], Some(0)));
+    assert!(printed.output.contains("may be a model answer"), "{printed:?}");
+    assert!(printed.errors.contains("--column") && !printed.errors.contains("same code"), "{printed:?}");
 }
 
 #[test]

@@ -190,7 +190,7 @@ test("a pasted lesson's page has a name, and shows the grades of a wide list wit
   await page.getByLabel("Students' column").selectOption("11 “Right answer 1”");
   await page.getByText("Graded: 2 of 2.").waitFor();
   await page.getByLabel("Students' column").selectOption("Automatic");
-  await page.getByRole("cell", { name: "(Right answer 1) give different points, and none counted" }).waitFor();
+  await page.getByRole("cell", { name: "column 11 (Right answer 1) would score 1" }).waitFor();
 });
 
 test("grades that depend on the column appear only after the teacher confirms it, for each list", async (t) => {
@@ -212,7 +212,8 @@ test("grades that depend on the column appear only after the teacher confirms it
   await confirm.click();
   assert.deepEqual(await points(), ["2", "3"]);
   const download = await readFile(await savePage(t, page, "Download as CSV"), "utf8");
-  assert.match(download, /^B,.*columns 2 \(Code\), 3 \(Feedback\) give different points, and column 3 \(Feedback\) counted/m);
+  assert.match(download, /^B,.*,3,3,from column 3 \(Feedback\)$/m);
+  assert.equal(await page.getByText("Automatic suits lists in which students answered in different columns").count(), 1);
 
   await page.keyboard.press("Escape");
   await dropFile(page, list, "list.csv");
@@ -228,4 +229,8 @@ test("grades that depend on the column appear only after the teacher confirms it
   await assertAsks();
   await dropFile(page, `Name,Code,Again\nE,${two},${two}\nF,${full},${full}\n`, "same.csv");
   assert.deepEqual(await points(), ["2", "3"]);
+
+  await dropFile(page, `Name,Grade,Response 1\nG,-,${full}\n`, "single.csv");
+  await assertAsks();
+  assert.equal(await page.getByText("the same code").count(), 0);
 });

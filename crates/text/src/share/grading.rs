@@ -16,8 +16,15 @@ pub const AUTOMATIC_COLUMN: Label = label!("Automatic");
 pub const CONFIRM_COLUMN: Label =
     label!("The points depend on the column. Confirm which one the students wrote.");
 pub const SHOW_GRADES: Label = label!("Show grades");
-pub const NAME_THE_COLUMN: Label =
-    label!("To choose the students' column, pass its heading or number to --column.");
+pub const NAME_THE_COLUMN: Label = label!(
+    "To choose the students' column, pass its heading or number to --column. The default, Automatic, suits lists in which \
+     students answered in different columns."
+);
+pub const CHOOSE_THE_COLUMN: Label = label!(
+    "If all students answered in one column, choose it above. Automatic suits lists in which students answered in \
+     different columns."
+);
+pub const NOTHING_TO_GRADE: Label = label!("the student's cell has nothing to grade");
 pub const UNCLEAR_COLUMN: Label = label!("it is unclear which column the student wrote");
 pub const SAME_CODE: Label = label!("All rows have the same code. Check that it is not a model answer.");
 pub const CODE_IN_HEADING: Label = label!("A code in the headings was not graded.");
@@ -50,12 +57,12 @@ pub fn ignored_columns(columns: &str) -> String {
     t!("Ignored as a question or model answer, because it repeats one code: {columns}.", columns)
 }
 
-pub fn column_counted(columns: &str, counted: &str) -> String {
-    t!("columns {columns} give different points, and column {counted} counted", columns, counted)
+pub fn from_column(columns: &str) -> String {
+    t!("from column {columns}", columns)
 }
 
-pub fn no_column_counted(columns: &str) -> String {
-    t!("columns {columns} give different points, and none counted", columns)
+pub fn would_score(column: &str, points: usize) -> String {
+    t!("column {column} would score {points}", column, points)
 }
 
 pub fn better_column(columns: &str) -> String {
@@ -64,10 +71,6 @@ pub fn better_column(columns: &str) -> String {
 
 pub fn doubtful_column(columns: &str) -> String {
     t!("the points are from column {columns}, which may be a model answer", columns)
-}
-
-pub fn with_column_advice(problem: &str) -> String {
-    t!("{problem}. Choose the students' column in the page's menu or the CLI (--column)", problem)
 }
 
 pub fn unknown_column(name: &str, columns: &str) -> String {

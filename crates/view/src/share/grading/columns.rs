@@ -22,8 +22,13 @@ pub(super) struct CodeColumns {
 
 /// The way in which a row's points depend on the guess.
 pub(super) enum Doubt {
-    /// The columns with valid codes give different points. These gave the row its points.
-    Disagreement { counted: BTreeSet<usize> },
+    /// The columns with valid codes give different points.
+    Disagreement {
+        /// The columns that gave the row its points.
+        counted: BTreeSet<usize>,
+        /// The columns that would give more, each with its points.
+        better: Vec<(usize, usize)>,
+    },
     /// They would give points, but were all taken for model answers.
     Ignored,
     /// They give the points, but may all be model answers.
@@ -113,9 +118,11 @@ impl CodeColumns {
         let first_valid = *self.valid.first()?;
         let points_in = |column: usize| assignment.points(cell(row, column));
         if self.disagree(row, assignment) {
-            let graded = self.valid.intersection(&self.graded).copied();
+            let graded = self.graded.iter().copied();
             let counted = graded.filter(|column| points.is_some() && points_in(*column) == points).collect();
-            return Some(Doubt::Disagreement { counted });
+            let scores = self.valid.iter().filter_map(|column| Some((*column, points_in(*column)?)));
+            let better = scores.filter(|(_, score)| Some(*score) > points).collect();
+            return Some(Doubt::Disagreement { counted, better });
         }
         if self.valid.is_subset(&self.ignored) && points_in(first_valid) > points {
             return Some(Doubt::Ignored);

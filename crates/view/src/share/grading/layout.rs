@@ -17,6 +17,11 @@ pub(super) fn has_code(row: &[String]) -> bool {
     row.iter().any(|cell| is_code(cell))
 }
 
+/// Returns whether `row` has more than the mention of a code. A question may mention `answers=`, but every code has a digit.
+pub(super) fn has_whole_code(row: &[String]) -> bool {
+    row.iter().any(|cell| is_code(cell) && cell.contains(char::is_numeric))
+}
+
 pub(super) fn code_columns(rows: &[Vec<String>]) -> BTreeSet<usize> {
     rows.iter().flat_map(|row| columns_where(row, is_code)).collect()
 }

@@ -1,11 +1,10 @@
 //! Reads a CSV file of names and result codes, and writes it back with grades added.
 
 use super::columns::{CodeColumns, Doubt};
-use super::layout::{find_header, has_code};
+use super::layout::{find_header, has_code, has_whole_code};
 use super::records::{cells, detect_separator, is_code_fence, records};
 use super::{Assignment, Grade};
 use raftglass_input as typed;
-use raftglass_run::student_result::is_code;
 use raftglass_text::cli as text;
 use raftglass_text::share::grading as remarks;
 use std::collections::BTreeSet;
@@ -104,8 +103,7 @@ impl Table {
         if rows.len().saturating_mul(width) > MAX_CELLS {
             return Err(text::too_many_cells(MAX_CELLS));
         }
-        // A heading may mention `answers=`, but every code has a digit.
-        if !rows.iter().flatten().any(|cell| is_code(cell) && cell.contains(char::is_numeric)) {
+        if !rows.iter().any(|row| has_whole_code(row)) {
             return Err(text::NO_CODES.to_string());
         }
         let header = find_header(&rows).unwrap_or_else(|| {
@@ -195,7 +193,13 @@ impl Table {
             let doubt = self.columns.doubt(row, points, assignment);
             self.depends_on_guess |= doubt.is_some();
             let added = self.encoding.translate(|| {
-                grade_cells(grade, doubt.map(|doubt| self.describe(&doubt)), self.has_open_quote[self.next])
+                let remark = match &doubt {
+                    Some(doubt) => Some(self.describe(doubt)),
+                    None if grade.is_some() => None,
+                    None if has_whole_code(row) => Some(remarks::NOTHING_TO_GRADE.to_string()),
+                    None => Some(text::WITHOUT_CODE.to_string()),
+                };
+                grade_cells(grade, remark, self.has_open_quote[self.next])
             });
             self.rows[self.next].resize(width, String::new());
             self.rows[self.next].extend(added);
@@ -219,15 +223,22 @@ impl Table {
         }
     }
 
+    /// Describes the doubt about one row. Facts about the whole list belong in [`Table::notes`].
     fn describe(&self, doubt: &Doubt) -> String {
-        let columns = self.plain_names(&self.columns.valid);
-        let problem = match doubt {
-            Doubt::Disagreement { counted } if counted.is_empty() => remarks::no_column_counted(&columns),
-            Doubt::Disagreement { counted } => remarks::column_counted(&columns, &self.plain_names(counted)),
-            Doubt::Ignored => remarks::better_column(&columns),
-            Doubt::Repeated => remarks::doubtful_column(&columns),
-        };
-        remarks::with_column_advice(&problem)
+        match doubt {
+            Doubt::Disagreement { counted, better } => {
+                let mut facts = Vec::new();
+                if !counted.is_empty() {
+                    facts.push(remarks::from_column(&self.plain_names(counted)));
+                }
+                for (column, points) in better {
+                    facts.push(remarks::would_score(&self.plain_names(&BTreeSet::from([*column])), *points));
+                }
+                facts.join("; ")
+            }
+            Doubt::Ignored => remarks::better_column(&self.plain_names(&self.columns.valid)),
+            Doubt::Repeated => remarks::doubtful_column(&self.plain_names(&self.columns.valid)),
+        }
     }
 
     /// Returns a column's number and heading.
@@ -249,7 +260,8 @@ impl Table {
     /// Returns sentences that name the graded and the ignored columns, unless there was nothing to choose.
     pub fn notes(&self) -> Vec<String> {
         let mut notes = Vec::new();
-        if self.columns.are_uniform {
+        let mut rows_with_codes = self.rows[self.header + 1..].iter().filter(|row| has_code(row));
+        if self.columns.are_uniform && rows_with_codes.nth(1).is_some() {
             notes.push(remarks::SAME_CODE.to_string());
         } else if !self.columns.ignored.is_empty() {
             notes.push(remarks::ignored_columns(&self.names(&self.columns.ignored)));
@@ -257,7 +269,7 @@ impl Table {
         if self.rows[..=self.header].iter().any(|row| has_code(row)) {
             notes.push(remarks::CODE_IN_HEADING.to_string());
         }
-        if !notes.is_empty() || self.columns.graded.len() > 1 {
+        if !notes.is_empty() || self.columns.are_uniform || self.columns.graded.len() > 1 {
             notes.insert(0, remarks::graded_columns(&self.names(&self.columns.graded)));
         }
         notes
@@ -320,18 +332,17 @@ fn grade_headers() -> [String; ADDED_COLUMNS] {
 /// Returns the points, total and remark to add for a student's grade.
 fn grade_cells(
     grade: Option<Result<Grade, String>>,
-    doubt: Option<String>,
+    remark: Option<String>,
     has_open_quote: bool,
 ) -> [String; ADDED_COLUMNS] {
     let (points, total, mut notes) = match grade {
-        None if doubt.is_some() => (String::new(), String::new(), Vec::new()),
-        None => (String::new(), String::new(), vec![text::WITHOUT_CODE.to_string()]),
+        None => (String::new(), String::new(), Vec::new()),
         Some(Err(error)) => (String::new(), String::new(), vec![error]),
         Some(Ok(grade)) => {
             (grade.points.to_string(), grade.total.to_string(), [vec![grade.remark], grade.warnings].concat())
         }
     };
-    notes.extend(doubt);
+    notes.extend(remark);
     if has_open_quote {
         notes.push(remarks::OPEN_QUOTE.to_string());
     }

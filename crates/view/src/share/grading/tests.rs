@@ -102,7 +102,7 @@ fn points_in(cell: &str) -> Option<usize> {
 }
 
 #[test]
-fn a_row_names_all_columns_with_codes_exactly_if_they_disagree() {
+fn a_row_whose_columns_disagree_names_those_that_counted_or_would_score_more() {
     let assignment = Assignment::of_scripts(Some("quiz"), [Script::parse(LESSON).unwrap()]);
     seeds::for_each(0..seeds::count(500).max(200), |seed| {
         let (list, _) = class(seed);
@@ -110,20 +110,24 @@ fn a_row_names_all_columns_with_codes_exactly_if_they_disagree() {
         let has_code = |column: &usize| rows.iter().any(|row| points_in(row[*column]).is_some());
         let columns: Vec<usize> = (0..rows[0].len()).filter(has_code).collect();
         let name = |column: &usize| format!("{} ({})", column + 1, rows[0][*column]);
-        let all = Vec::from_iter(columns.iter().map(name)).join(", ");
         let mut table = Table::read(list.as_bytes()).unwrap();
         let grades = grade(&mut table, &assignment);
         for (row, (points, remark)) in rows[1..].iter().zip(&grades) {
             let disagree = columns.iter().any(|column| points_in(row[*column]) != points_in(row[columns[0]]));
-            let rest =
-                remark.split_once(&format!("columns {all} give different points")).map(|(_, rest)| rest);
-            assert_eq!(rest.is_some(), disagree, "{}", table.text());
-            let Some(rest) = rest else { continue };
-            let counted = Vec::from_iter(columns.iter().filter(|column| rest.contains(&name(column))));
-            assert_eq!(counted.is_empty(), points.is_none(), "{}", table.text());
-            assert!(counted.iter().all(|column| points_in(row[**column]) == *points), "{}", table.text());
+            let facts = Vec::from_iter(remark.split("; "));
+            let source =
+                facts.iter().find(|fact| fact.starts_with("from column ")).copied().unwrap_or_default();
+            assert_eq!(!source.is_empty(), disagree && points.is_some(), "{}", table.text());
+            for column in &columns {
+                let own = points_in(row[*column]);
+                assert!(!source.contains(&name(column)) || own == *points, "{}", table.text());
+                let better = format!("column {} would score {}", name(column), own.unwrap_or(0));
+                assert_eq!(facts.contains(&better.as_str()), disagree && own > *points, "{}", table.text());
+            }
+            assert!(!remark.contains("--column"), "{}", table.text());
         }
-        let has_remark = grades.iter().any(|(_, remark)| remark.contains("--column"));
+        let names_column = |remark: &str| columns.iter().any(|column| remark.contains(&name(column)));
+        let has_remark = grades.iter().any(|(_, remark)| names_column(remark));
         assert_eq!(table.depends_on_guess(), has_remark, "{}", table.text());
     });
 }
