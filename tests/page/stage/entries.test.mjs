@@ -135,7 +135,7 @@ test("with a dozen commands, each entry says its term and its command, at every 
     await entry.waitFor();
     // The first entry in view says that its number is a term.
     assert.match(await page.locator('[data-log="S1"] .entry-term').first().textContent(), /^(term |T)1$/);
-    assert.match(await entry.locator(".entry-command").textContent(), /^(a.*…=)?123\d*[9…]$/);
+    assert.match(await entry.locator(".entry-command").textContent(), /^((a.*…=)?123456789|a…=1\d*…)$/);
     assert.match(await entry.locator("title").textContent(), /set abcdefghijkl 123456789/);
     assert.deepEqual(await faultsOf(page), [], `${width}×${height}`);
     // The first Escape leaves the field, and the second one closes the entry.

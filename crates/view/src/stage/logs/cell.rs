@@ -114,11 +114,11 @@ pub fn fitted_command(payload: &Payload, max_width: usize) -> String {
     forms.find(|command| command_width(command) <= max_width).unwrap_or_default()
 }
 
-/// The form of each key in one table, such as `greeting=`, `gre…=` or nothing: the longest that fits all its cells.
+/// The abbreviation of each key in one table, such as `gre…=`: the longest that fits all cells that need one.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct KeyForms {
-    /// The keys that do not fit in full, each with its form.
-    shortened: Vec<(String, String)>,
+    /// The abbreviated keys, each with the number of letters that it keeps.
+    shortened: Vec<(String, usize)>,
 }
 
 impl KeyForms {
@@ -137,25 +137,39 @@ impl KeyForms {
         forms
     }
 
-    /// Shortens the key of a write as far as a cell of `max_width` needs it.
+    /// Shortens the abbreviation of a write's key as far as a cell of `max_width` needs it.
     fn make_room(&mut self, payload: &Payload, max_width: usize) {
         let command = text::command_in_short(payload, usize::MAX);
         let Some((key, value)) = key_and_value(&command) else { return };
-        let form = self.form(key, value, max_width);
-        if form.strip_suffix('=') != Some(key) {
-            self.shortened.retain(|(other, _)| other != key);
-            self.shortened.push((key.to_owned(), form));
+        let (KeyPart::Letters(letters), _) = fit_write(key, value, max_width) else { return };
+        match self.shortened.iter_mut().find(|(other, _)| other == key) {
+            Some((_, kept)) => *kept = letters.min(*kept),
+            None => self.shortened.push((key.to_owned(), letters)),
         }
     }
 
-    /// Returns the key's form so far if it fits beside `value`, or else the longest one that does.
-    fn form(&self, key: &str, value: &str, max_width: usize) -> String {
-        let fits = |form: &String| command_width(&format!("{form}{value}")) <= max_width;
-        let form = match self.shortened.iter().find(|(other, _)| other == key) {
-            Some((_, form)) => form.clone(),
-            None => format!("{key}="),
-        };
-        if fits(&form) { form } else { abbreviations(key, "=", max_width).find(fits).unwrap_or_default() }
+    /// Returns the number of letters in the table's abbreviation of `key`, if it has one.
+    fn letters(&self, key: &str) -> Option<usize> {
+        self.shortened.iter().find(|(other, _)| other == key).map(|(_, letters)| *letters)
+    }
+}
+
+/// The part of a write's key that its cell shows.
+#[derive(Clone, Copy)]
+enum KeyPart {
+    Whole,
+    /// The first letters, and an ellipsis.
+    Letters(usize),
+    Nothing,
+}
+
+impl KeyPart {
+    fn label(self, key: &str, value: &str) -> String {
+        match self {
+            KeyPart::Whole => format!("{key}={value}"),
+            KeyPart::Letters(letters) => format!("{}={value}", abbreviation(key, letters)),
+            KeyPart::Nothing => value.to_owned(),
+        }
     }
 }
 
@@ -163,22 +177,45 @@ fn key_and_value(command: &str) -> Option<(&str, &str)> {
     if command.starts_with('“') { None } else { command.split_once('=') }
 }
 
-/// Returns ever shorter beginnings of a text, each with an ellipsis and the `ending`.
-fn abbreviations(text: &str, ending: &str, max_width: usize) -> impl Iterator<Item = String> {
-    (1..max_width)
-        .rev()
-        .map(move |length| format!("{}…{ending}", text.chars().take(length).collect::<String>()))
+fn abbreviation(text: &str, letters: usize) -> String {
+    text.chars().take(letters).chain(['…']).collect()
 }
 
-/// Like [`fitted_command`], but a write loses its key before its value, which tells it from the others.
+/// Returns the parts of a write's key and value that fit into `max_width`. The value is empty if nothing fits.
+fn fit_write(key: &str, value: &str, max_width: usize) -> (KeyPart, String) {
+    let fits = |part: KeyPart, value: &str| command_width(&part.label(key, value)) <= max_width;
+    let lengths = (1..max_width).rev();
+
+    // The value tells a write from the others, so it stays whole even if the key has to go.
+    let abbreviations = lengths.clone().map(KeyPart::Letters);
+    for part in [KeyPart::Whole].into_iter().chain(abbreviations).chain([KeyPart::Nothing]) {
+        if fits(part, value) {
+            return (part, value.to_owned());
+        }
+    }
+    // A value that is cut anyway keeps its key, unless the cell is too narrow for a letter of each.
+    for parts in [&[KeyPart::Whole, KeyPart::Letters(1)][..], &[KeyPart::Nothing]] {
+        for start in lengths.clone().map(|letters| abbreviation(value, letters)) {
+            if let Some(part) = parts.iter().find(|part| fits(**part, &start)) {
+                return (*part, start);
+            }
+        }
+    }
+    (KeyPart::Nothing, String::new())
+}
+
+/// Like [`fitted_command`], but a write is shortened by [`fit_write`], with the table's abbreviation of its key.
 fn label_in_cell(payload: &Payload, max_width: usize, keys: &KeyForms) -> String {
     let whole = text::command_in_short(payload, usize::MAX);
-    let fits = |label: &String| command_width(label) <= max_width;
-    let Some((key, value)) = key_and_value(&whole) else {
-        return if fits(&whole) { whole } else { fitted_command(payload, max_width) };
-    };
-    let label = keys.form(key, value, max_width) + value;
-    if fits(&label) { label } else { abbreviations(value, "", max_width).find(fits).unwrap_or_default() }
+    if command_width(&whole) <= max_width {
+        return whole;
+    }
+    let Some((key, value)) = key_and_value(&whole) else { return fitted_command(payload, max_width) };
+    let (mut part, value) = fit_write(key, value, max_width);
+    if let (KeyPart::Letters(own), Some(shared)) = (part, keys.letters(key)) {
+        part = KeyPart::Letters(own.min(shared));
+    }
+    part.label(key, &value)
 }
 
 /// Returns an entry's CSS classes: its durability, its term colour, whether it conflicts with the leader's
@@ -347,38 +384,51 @@ mod tests {
             ["x=pear", "banana", "mango", "banana", "123456"]
         );
         assert_eq!(
-            ["set greeting hi", "set greeting hello", "set k 123456789"].map(shown),
-            ["gr…=hi", "hello", "12345…"]
+            ["set greeting hi", "set greeting hello", "set k 123456789", "set key 123456789"].map(shown),
+            ["gr…=hi", "hello", "k=123…", "key=1…"]
         );
     }
 
-    #[test]
-    fn a_key_has_one_form_in_a_table() {
-        // S3 lacks the longest value, and the first cell of a low row also has its term.
-        let world = crate::stage::reason::tests::world(
-            "servers=3 noop=off\nelect S1\npropose S1 \"set greeting hi\"\npropose S1 \"set x 1\"\nwait 99ms\n\
-             crash S3\npropose S1 \"set greeting welcome\"\nwait 99ms",
-        );
+    /// Returns the labels in the rows of S1 and of S3, which lacks the last of the `writes`.
+    fn rows(writes: &[&str], column: f64, height: i32) -> [Vec<String>; 2] {
+        let mut lines: Vec<_> = writes.iter().map(|write| format!("propose S1 \"set {write}\"")).collect();
+        lines.insert(writes.len() - 1, "wait 99ms\ncrash S3".to_owned());
+        let script = format!("servers=3 noop=off\nelect S1\n{}\nwait 99ms", lines.join("\n"));
+        let world = crate::stage::reason::tests::world(&script);
         let logs: Vec<_> = world.servers().map(|server| LogView::new(server, &world, None)).collect();
-        for (column, height, expected) in [
-            (135.0, 34, ["greeting=hi", "x=1", "greeting=welcome"]),
-            (98.0, 34, ["gr…=hi", "x=1", "gr…=welcome"]),
-            (70.0, 34, ["hi", "x=1", "welcome"]),
-            (98.0, 22, ["gr…=hi", "x=1", "gr…=welcome"]),
-        ] {
-            let cell = Cell { column, height, letter: LETTER, has_term: true, has_only_term: false };
-            let keys = KeyForms::of(&logs, &Window { first: 1, columns: 3, cut: 0.0, column }, cell);
-            let labels = |view| -> Vec<String> {
-                let shapes =
-                    (1..=3).flat_map(|index| shapes_in_row(view, Index(index), index == 1, cell, &keys));
-                let command = |shape| match shape {
-                    Shape::Words { class: "entry-command", words, .. } => Some(words),
-                    _ => None,
-                };
-                shapes.filter_map(command).collect()
+        let cell = Cell { column, height, letter: LETTER, has_term: true, has_only_term: false };
+        let columns = writes.len() as u64;
+        let keys = KeyForms::of(&logs, &Window { first: 1, columns, cut: 0.0, column }, cell);
+        [&logs[0], &logs[2]].map(|view| {
+            let shapes =
+                (1..=columns).flat_map(|index| shapes_in_row(view, Index(index), index == 1, cell, &keys));
+            let command = |shape| match shape {
+                Shape::Words { class: "entry-command", words, .. } => Some(words),
+                _ => None,
             };
-            assert_eq!(labels(&logs[0]), expected);
-            assert_eq!(labels(&logs[2]), expected[..2]);
+            shapes.filter_map(command).collect()
+        })
+    }
+
+    #[test]
+    fn a_long_value_takes_no_key_from_another_cell() {
+        let [row, _] = rows(&["x 1", "y 2", "x banana", "x distributed", "name 3", "name Al", "name Alice"], 52.0, 34);
+        assert_eq!(row, ["x=1", "y=2", "banana", "x=dis…", "name=3", "n…=Al", "Alice"]);
+    }
+
+    #[test]
+    fn an_abbreviated_key_has_one_form_in_a_table() {
+        for (column, height, last, expected) in [
+            (135.0, 34, "greeting welcome", ["greeting=hello", "x=1", "greeting=welcome"]),
+            (98.0, 34, "greeting welcome", ["gr…=hello", "x=1", "gr…=welcome"]),
+            // The first cell of a low row also has its term.
+            (98.0, 22, "greeting welcome", ["gr…=hello", "x=1", "gr…=welcome"]),
+            (70.0, 34, "greeting welcome", ["g…=hello", "x=1", "welcome"]),
+            (98.0, 34, "greeting congratulations", ["g…=hello", "x=1", "g…=congrat…"]),
+        ] {
+            let [full, shorter] = rows(&["greeting hello", "x 1", last], column, height);
+            assert_eq!(full, expected);
+            assert_eq!(shorter, expected[..2]);
         }
     }
 
