@@ -166,31 +166,59 @@ impl Commentary {
         }
     }
 
-    /// Tells the most important consequence of the press, or else the press.
+    /// Tells the most important consequence of the press, or else the press. The first case that applies wins.
     fn outcome(&self, world: &World, availability: &Availability) -> Option<Sentence> {
         let request = self.client(world).or_else(|| self.write(world, availability));
-        let is_answered = matches!(request, Some(Outcome::Committed { .. } | Outcome::ClientAnswered(_)));
-        if !is_answered && let Some(step_down) = self.recent_step_down(world) {
+
+        // The reader's answer is what the press was for.
+        if let Some(answer @ (Outcome::Committed { .. } | Outcome::ClientAnswered(_))) = request {
+            return Some(self.tell(answer));
+        }
+        // A step-down and a repair explain why a request fails, so each is told first, for as long as it takes to read.
+        if let Some(step_down) = self.recent_step_down(world) {
             return self.step_down(step_down);
         }
-        if !is_answered && let Some(repair) = self.recent_repair(world, availability) {
+        if let Some(repair) = self.recent_repair(world, availability) {
             return Some(repair);
         }
+        if let Some(request) = request {
+            return Some(self.tell(request));
+        }
+
+        // Without a request, the sentence is about the cluster. A vote that is still split comes before past events.
         let awaits_election = availability.working_leader().is_none() && availability.obstacle().is_none();
+        if awaits_election && self.tells_split(world) {
+            return Some(self.tell(Outcome::SplitVote));
+        }
+        if let Some(repair) = self.repair(world, availability) {
+            return Some(repair);
+        }
+        // If a leader has stepped down, that is the point of the press, and not who has been elected.
+        let step_down = self.events.step_down.as_ref();
+        if step_down.is_none()
+            && let Some(election) = self.election(world, availability)
+        {
+            return Some(election);
+        }
+        // A healing ends after the step-down that it causes, so its end replaces that sentence.
+        if let Some(ending) = self.end_of_healing(world, availability) {
+            return Some(ending);
+        }
         // The state does not prove why an election has failed: a split, a slow disk and a slow link all do that.
-        let has_no_winner = self.events.has_repeated_election && awaits_election;
-        // Later splits do not replace that sentence, or it would flicker. But equal timeouts split every election.
+        if self.events.has_repeated_election && awaits_election {
+            return Some(self.tell(Outcome::NoWinner));
+        }
+        if let Some(step_down) = step_down.and_then(|step_down| self.step_down(step_down)) {
+            return Some(step_down);
+        }
+        self.press(world, availability)
+    }
+
+    /// Returns whether the vote is split, and the sentence says so. Later splits do not replace the sentence about a
+    /// repeated election, or it would flicker. But equal timeouts split every election.
+    fn tells_split(&self, world: &World) -> bool {
         let timeout = world.dials().election_timeout;
-        let tells_split = self.is_split && awaits_election && (!has_no_winner || timeout.min == timeout.max);
-        request
-            .map(|outcome| self.tell(outcome))
-            .or_else(|| tells_split.then(|| self.tell(Outcome::SplitVote)))
-            .or_else(|| self.repair(world, availability))
-            .or_else(|| self.election(world, availability).filter(|_| self.events.step_down.is_none()))
-            .or_else(|| self.end_of_healing(world, availability))
-            .or_else(|| has_no_winner.then(|| self.tell(Outcome::NoWinner)))
-            .or_else(|| self.step_down(self.events.step_down.as_ref()?))
-            .or_else(|| self.press(world, availability))
+        self.is_split && (!self.events.has_repeated_election || timeout.min == timeout.max)
     }
 
     /// Returns the marks: the operands of a repair, a step-down or a refused vote, or the tally of the latest write.
