@@ -314,6 +314,7 @@ impl Narrator {
         let mut stories = Story::latest(world, start, omits).into_iter();
         if let Some(first) = stories.next() {
             self.tell(first);
+            self.explain_repeated_campaign(world);
             self.next = stories.next();
             self.has_played = false;
             return;

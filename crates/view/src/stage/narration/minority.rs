@@ -1,10 +1,11 @@
 //! Explains once that a cut-off minority campaigns in vain, so that its elections do not take over the sentence.
 
+use super::retained::{before, decision_of};
 use super::stuck::server_in_election;
 use super::{Narrator, Story, Topic, conclusion};
-use raftglass_raft::ServerId;
+use raftglass_raft::{Decision, ServerId};
 use raftglass_sim::facts::{self, Availability};
-use raftglass_sim::{Notification, World};
+use raftglass_sim::{Notification, NotificationKind, World};
 use raftglass_text::stage::statement::Statement;
 
 impl Narrator {
@@ -17,8 +18,24 @@ impl Narrator {
         if self.hides_causes || is_explained || !is_due {
             return;
         }
-        if let Some(server) = cut_off_server(&story.notification, world)
-            && let Some(ending) = conclusion::cannot_win(server, world)
+        if let Some(server) = cut_off_server(&story.notification, world) {
+            self.tell_cannot_win(server, world);
+        }
+    }
+
+    /// Replaces the sentence about a repeated campaign with the reason why it fails, if its server is cut off. A step
+    /// or a jump cannot pass over such a campaign as playback does.
+    pub(super) fn explain_repeated_campaign(&mut self, world: &World) {
+        if !self.hides_causes
+            && let Some(current) = &self.current
+            && let Some(server) = repeating_candidate(&current.notification, world)
+        {
+            self.tell_cannot_win(server, world);
+        }
+    }
+
+    fn tell_cannot_win(&mut self, server: ServerId, world: &World) {
+        if let Some(ending) = conclusion::cannot_win(server, world)
             && let Some(story) = self.current.take()
         {
             self.tell(Story { ending: Some(ending), ..story });
@@ -46,4 +63,22 @@ impl Narrator {
 /// Returns the server whose part in an election a notification reports, if that server is cut off.
 fn cut_off_server(notification: &Notification, world: &World) -> Option<ServerId> {
     server_in_election(notification, world).filter(|server| facts::is_cut_off(world, *server))
+}
+
+/// Returns the server that starts a campaign, if a notification reports that and the server has had no leader since
+/// its previous campaign.
+fn repeating_candidate(notification: &Notification, world: &World) -> Option<ServerId> {
+    let NotificationKind::Decided { server, decision } = &notification.what else { return None };
+    if !is_campaign(decision) {
+        return None;
+    }
+    let has_repeated = before(world, notification)
+        .filter_map(|earlier| decision_of(earlier, *server))
+        .take_while(|earlier| !matches!(earlier, Decision::AcceptLeader { .. } | Decision::BecomeLeader { .. }))
+        .any(is_campaign);
+    has_repeated.then_some(*server)
+}
+
+fn is_campaign(decision: &Decision) -> bool {
+    matches!(decision, Decision::Campaign { .. } | Decision::AskBeforeCampaign { .. })
 }

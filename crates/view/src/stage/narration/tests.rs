@@ -12,8 +12,11 @@ fn listen(narrator: &mut Narrator, elapsed_ms: f64, running: bool, world: &World
 }
 
 /// Presses *Step* `count` times, and returns the sentences.
-fn steps(mut world: World, count: usize) -> Vec<String> {
-    let mut narrator = Narrator::default();
+fn steps(world: World, count: usize) -> Vec<String> {
+    steps_of(Narrator::default(), world, count)
+}
+
+fn steps_of(mut narrator: Narrator, mut world: World, count: usize) -> Vec<String> {
     listen(&mut narrator, 0.0, false, &world);
     let mut step = |_| {
         let mut has_stopped = narrator.tell_next();
@@ -77,6 +80,52 @@ fn step_passes_over_the_middle_of_a_long_back_off() {
     let sentences = steps(world(&script), 4);
     assert!(sentences[2].starts_with("S2 has no entry 48"), "{sentences:?}");
     assert!(sentences[3].starts_with("S1 sends its log from the start."), "{sentences:?}");
+}
+
+const CANNOT_WIN: &str = "S5 cannot win: it reaches only 1 of 5 servers. S1 leads, and can commit.";
+
+#[test]
+fn step_says_that_a_repeated_campaign_cannot_win() {
+    // An election that S5 has won or lost earlier does not make its next campaign a repetition.
+    for earlier in ["", "elect S5\nwait 99ms"] {
+        let cut_off = world(&format!("\n{earlier}\nelect S1\nwait 99ms\ndisconnect S5"));
+        let sentences = steps(cut_off.clone(), 4);
+        assert!(sentences[0].starts_with("S5 times out"), "{sentences:?}");
+        assert_eq!(sentences[1..], [CANNOT_WIN; 3]);
+
+        let in_lesson = steps_of(Narrator { hides_causes: true, ..Narrator::default() }, cut_off, 4);
+        assert!(in_lesson.iter().all(|sentence| sentence.starts_with("S5 times out")), "{in_lesson:?}");
+    }
+}
+
+#[test]
+fn after_a_jump_a_repeated_campaign_cannot_win() {
+    for settings in ["", "pre-vote=on"] {
+        let mut world = world(&format!("{settings}\nelect S1\nwait 99ms\ndisconnect S5\nwait 2s"));
+        // A pre-vote is a detail, which is told only when it has just happened.
+        let is_fresh = |world: &World| world.notable().next_back().is_some_and(|last| last.at == world.now());
+        while !is_fresh(&world) {
+            world.step();
+        }
+        let mut narrator = Narrator::default();
+        assert_eq!(listen(&mut narrator, 0.0, false, &world), CANNOT_WIN, "{settings}");
+        // Playback continues with the same sentence.
+        world.advance_to(world.now().plus(Micros::from_millis(1_000)));
+        assert_eq!(listen(&mut narrator, 5_000.0, true, &world), CANNOT_WIN, "{settings}");
+    }
+}
+
+#[test]
+fn step_keeps_the_votes_of_a_minority_and_the_campaigns_that_matter() {
+    let after = |fault: &str| steps(world(&format!("\nelect S1\nwait 99ms\n{fault}")), 12);
+    let pair = after("partition S4 S5");
+    assert!(pair[0].contains("times out") && pair[11].contains("votes for"), "{pair:#?}");
+    assert!(pair[10].contains("cannot win: it reaches only 2 of 5 servers"), "{pair:#?}");
+    // S5 deposes each leader, and without a majority the status gives the reason.
+    for fault in ["cut S1 S5\ncut S2 S5\ncut S3 S5\ncut S4 S5", "crash S1\ncrash S2\ncrash S3"] {
+        let sentences = after(fault);
+        assert!(sentences.iter().all(|told| !told.is_empty() && !told.contains("cannot win")), "{sentences:#?}");
+    }
 }
 
 #[test]
