@@ -17,7 +17,7 @@ pub use lost_write::{LostWrite, is_violation_news};
 pub use sides::Side;
 pub(crate) use values::latest_values;
 pub use values::{DEFAULT_KEY, ValueState, ValueView};
-pub(super) use values::{in_sentence, shown_key, shown_value, unknown_label};
+pub(super) use values::{in_sentence, is_written, shown_key, shown_value, unknown_label};
 pub use wrong_answer::{Bar, WrongAnswerView, current_wrong_answer};
 
 // Names from earlier releases.

@@ -7,7 +7,7 @@ use super::retained::newest_first;
 use super::{Topic, disks};
 use crate::stage::quick_actions::user_journeys;
 use crate::stage::reason::truncation_before;
-use crate::stage::service::{LostWrite, in_sentence, latest_values, shown_key, shown_value, unknown_label};
+use crate::stage::service::{LostWrite, in_sentence, is_written, latest_values, shown_key, shown_value, unknown_label};
 use crate::stage::waiting;
 use raftglass_raft::{Decision, Index, Log, ServerId, ServerSet};
 use raftglass_sim::facts::{Availability, unreadable_disks};
@@ -36,6 +36,8 @@ pub(in crate::stage) struct Restart {
     server: Option<ServerId>,
     servers: ServerSet,
     key: String,
+    /// Whether the key was ever written. If not, no sentence says that its value is awaited.
+    is_written: bool,
     /// The sentences of the first two beats. Only a reload begins with a power cut.
     power_cut: Statement,
     boot: Statement,
@@ -85,12 +87,14 @@ impl Restart {
             NotificationKind::Reloaded => server.is_none(),
             _ => false,
         });
+        let key = shown_key(world);
         Some(Restart {
             server,
             power_cut: power_cut(world, last.at),
             boot: disks::read_in(restart?, world),
             servers: started().map(Server::id).collect(),
-            key: shown_key(world),
+            is_written: is_written(world, &key),
+            key,
             goal: last_committed(world),
             log: started().map(Server::log).max_by_key(|log| log.last())?.clone(),
             beat: if server.is_some() { Beat::Boot } else { beat },
@@ -144,7 +148,7 @@ impl Restart {
                 Beat::Blocked
             }
             (Beat::Boot, _) => {
-                if self.server.is_none() {
+                if self.server.is_none() && self.awaits_value() {
                     self.due = self.time_until_caught_up(world, 1);
                 }
                 Beat::Waiting
@@ -236,7 +240,7 @@ impl Restart {
             Beat::PowerCut => self.power_cut.clone(),
             Beat::Boot => self.boot.clone(),
             // The repair of a single server's log is worth telling.
-            Beat::Waiting if !paced || server.is_some() || self.goal == Index::ZERO => return None,
+            Beat::Waiting if !paced || server.is_some() || !self.awaits_value() => return None,
             Beat::Waiting => Statement::AwaitsLeader { key },
             Beat::Blocked => Statement::CannotRebuild { key, obstacle: self.obstacle(world)? },
             Beat::Replay | Beat::CatchUp => self.replay.as_ref()?.statement.clone(),
@@ -281,8 +285,13 @@ impl Restart {
         None
     }
 
+    /// Returns whether the servers may have a value to rebuild. If not, the ordinary sentences tell their wait.
+    fn awaits_value(&self) -> bool {
+        self.is_written && self.goal > Index::ZERO
+    }
+
     fn obstacle(&self, world: &World) -> Option<Obstacle> {
-        if self.goal == Index::ZERO {
+        if !self.awaits_value() {
             return None;
         }
         let availability = Availability::of(world);

@@ -104,9 +104,21 @@ fn newest_first(log: &Log, from: Index) -> impl Iterator<Item = (Index, &Entry)>
     indexes.filter_map(|index| Some((index, log.get(index)?)))
 }
 
-fn key_of(entry: &Entry) -> Option<String> {
+fn command_of(entry: &Entry) -> Option<Command> {
     let Payload::Command(bytes) = &entry.payload else { return None };
-    Some(str::from_utf8(bytes).ok()?.parse::<Proposal>().ok()?.command.key().to_owned())
+    Some(str::from_utf8(bytes).ok()?.parse::<Proposal>().ok()?.command)
+}
+
+fn key_of(entry: &Entry) -> Option<String> {
+    Some(command_of(entry)?.key().to_owned())
+}
+
+/// Returns whether any log has a command that can give `key` a value, committed or not.
+pub(in crate::stage) fn is_written(world: &World, key: &str) -> bool {
+    let entries = world.servers().flat_map(|server| server.log().iter_from(Index(1)));
+    entries
+        .filter_map(|(_, entry)| command_of(entry))
+        .any(|command| command.key() == key && !matches!(command, Command::Get { .. } | Command::Del { .. }))
 }
 
 pub(super) fn of(world: &World, key: &str, marks_old: bool) -> Vec<ValueView> {
