@@ -63,6 +63,16 @@ pub fn with_other_links(sentence: &str, count: usize) -> String {
     t!("{sentence} The same goes for {count} more.", sentence, count)
 }
 
+/// Tells that a link is cut in both directions.
+pub fn link_is_cut(one: ServerId, other: ServerId) -> String {
+    t!("The link between {one} and {other} is cut.", one, other)
+}
+
+/// Tells that a link is healed in both directions.
+pub fn link_works(one: ServerId, other: ServerId) -> String {
+    t!("The link between {one} and {other} works again.", one, other)
+}
+
 pub fn already_leads(server: ServerId) -> String {
     t!("{server} already leads.", server)
 }

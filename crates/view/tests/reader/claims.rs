@@ -340,6 +340,11 @@ impl Claim<'_> {
             [first, .., last] if self.has("partitioned: S# | S#") => world.cut(id(first), id(last)),
             _ if self.has("cut off from the others") => self.numbers.iter().all(is_unplugged),
             _ if self.has("is connected again") => !self.numbers.iter().any(is_unplugged),
+            [one, other, ref more @ ..] if self.has("The link between") => {
+                let is_cut = self.has("is cut");
+                [(one, other), (other, one)].iter().all(|(from, to)| world.cut(id(*from), id(*to)) == is_cut)
+                    && more.iter().all(|more| pressed().count() as u64 >= 2 * (more + 1))
+            }
             [from, to] if self.has("The link from") => world.cut(id(from), id(to)) == self.has("is cut"),
             [from, to, min, max] if self.has("Messages from") => {
                 world.extra_latency(id(from), id(to)) == Span::millis(min, max)

@@ -73,6 +73,21 @@ fn a_press_that_restarts_or_isolates_the_leader_is_told_as_that_alone() {
 }
 
 #[test]
+fn both_directions_of_a_link_are_told_as_one() {
+    for (start, actions, sentence) in [
+        ("", "cut S2 S3 and cut S3 S2", "The link between S2 and S3 is cut."),
+        ("", "cut S2 S3 and cut S3 S2 and cut S5 S4 and cut S4 S5", "The link between S4 and S5 is cut. The same goes for 1 more."),
+        ("", "cut S2 S3 and cut S2 S4", "The link from S2 to S4 is cut. The same goes for 1 more."),
+        ("partition S4 S5", "heal S3 S4 and heal S4 S3", "The link between S3 and S4 works again."),
+    ] {
+        let tab = &mut open(5, &format!("{start}\nbutton \"A\" {actions}"));
+        let check = &mut FigureCheck::of(tab).unwrap();
+        tab.send(TaskMsg::Press(0));
+        assert_eq!(checked_sentences(tab, check, 1), [sentence]);
+    }
+}
+
+#[test]
 fn each_extreme_setting_is_told_truthfully() {
     for (setting, is_settled) in [
         ("loss 1000000", true),

@@ -75,7 +75,7 @@ impl Commentary {
                 | Action::AskRead { .. },
                 _,
             ) => return None,
-            _ => return self.describe(last, servers, told.len() - 1, world),
+            _ => return two_way_links(&told).or_else(|| self.describe(last, servers, told.len() - 1, world)),
         };
         Some(self.tell(outcome))
     }
@@ -170,6 +170,28 @@ impl Commentary {
             reached.iter().filter(|server| has_extra_entries(*server, leader, world)).collect();
         (all_follow && !servers.is_empty()).then(|| self.tell(Outcome::AwaitsRepair { leader, servers }))
     }
+}
+
+/// Tells actions that cut or heal links, if each of these links is changed in both directions.
+fn two_way_links(told: &[&Action]) -> Option<Sentence> {
+    let has_reverse = |action: &&Action| match **action {
+        Action::Cut { from, to } => told.contains(&&Action::Cut { from: to, to: from }),
+        Action::Heal { from, to } => told.contains(&&Action::Heal { from: to, to: from }),
+        _ => false,
+    };
+    if !told.iter().all(has_reverse) {
+        return None;
+    }
+    let mut sentence = match **told.first()? {
+        Action::Cut { from, to } => text::link_is_cut(from.min(to), from.max(to)),
+        Action::Heal { from, to } => text::link_works(from.min(to), from.max(to)),
+        _ => return None,
+    };
+    let links = told.len() / 2;
+    if links > 1 {
+        sentence = text::with_other_links(&sentence, links - 1);
+    }
+    Some(Sentence { sentence, section: "" })
 }
 
 /// Returns whether an action has restarted `leader`, or has cut its links to a majority.
