@@ -187,3 +187,12 @@ fn a_wait_for_the_heartbeat_of_a_frozen_leader_is_explained() {
         assert!(!failure(other_cause).unwrap().contains("thaw"), "{other_cause}");
     }
 }
+
+#[test]
+fn a_request_to_a_follower_gets_a_remedy_that_works() {
+    for line in ["propose S3 \"set x 1\"", "read S3 \"x\"", "transfer S3 S2"] {
+        let message = run_after_proposal(line).unwrap_err();
+        assert!(message.starts_with("S3 is not the leader. Write “leader” in place of S3."), "{message}");
+        run_after_proposal(&line.replace("S3", "leader")).unwrap();
+    }
+}

@@ -5,7 +5,7 @@ use crate::common::errors::{self, expected_text, refused};
 use raftglass_script::script::{
     Cause, Condition, Expected, Failure, FoundText, Remedy, ScriptError, Step, Wait, WhyFailed,
 };
-use raftglass_sim::Micros;
+use raftglass_sim::{ActionError, Micros};
 use std::fmt::Display;
 
 /// Label of the tab that lists the actions performed in this run.
@@ -216,6 +216,13 @@ fn likely_cause(Failure { why, cause, .. }: &Failure) -> String {
             " Followers learn of {leader}'s commit only with its next heartbeat, which is not due yet. Set a shorter heartbeat, or \
              send one after the commit with “timer {leader} 1ms” and wait for it.",
             leader
+        );
+    }
+    if let WhyFailed::Action(ActionError::NotLeader { server, .. }) = why {
+        return t!(
+            " Write “leader” in place of {server}. To show how a follower redirects a client, use “ask”, which begins at a \
+             random server.",
+            server
         );
     }
     match cause.as_deref() {
