@@ -126,7 +126,7 @@ impl StageTools {
             Slot::Selection => {
                 self.card.view(scene.is_some_and(|scene| scene.forbidden.is_some()), prompted, on)
             }
-            Slot::Reason(decision) => card::reason(decision, on),
+            Slot::Reason(cards) => card::reason(cards, on),
             Slot::WrongAnswer => self
                 .service
                 .wrong_answer()

@@ -8,7 +8,8 @@ use crate::page::stage::narration::Marks;
 use crate::page::stage::ring::Overlay;
 use crate::page::timeline::Timeline;
 use raftglass_embed::Panel;
-use raftglass_sim::{Action, NotificationKind, Origin, World};
+use raftglass_sim::{Action, Origin, World};
+use raftglass_view::common::why::Card;
 use raftglass_text::Sentence;
 use raftglass_view::common::keys::Command;
 use raftglass_view::learn::scene::Scene;
@@ -153,8 +154,8 @@ pub enum Slot<'a> {
     RulesCard,
     /// The card of the selected server, message, link or entry.
     Selection,
-    /// The explanation of the Raft rule behind a server's decision.
-    Reason(&'a NotificationKind),
+    /// The explanations of the Raft rules behind the sentence.
+    Reason(&'a [Card]),
     /// The requests that show why an answer is wrong.
     WrongAnswer,
     /// The service, the narration's marks, highlights and the hint for newcomers, which are drawn on the ring.

@@ -17,7 +17,6 @@ use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::buttons::{Button, action_row, button_row, close_button};
 use crate::page::common::widgets::why;
 use raftglass_embed::Panel;
-use raftglass_sim::NotificationKind;
 use raftglass_text::stage as text;
 use raftglass_view::learn::prompt::{PromptedAction, Target};
 use raftglass_view::stage::actions::Group;
@@ -134,11 +133,11 @@ fn pass_focus_to(element: &Element) {
 }
 
 /// Renders the card of *Why?*.
-pub fn reason(decision: &NotificationKind, on: &Callback<Msg>) -> Html {
+pub fn reason(cards: &[raftglass_view::common::why::Card], on: &Callback<Msg>) -> Html {
     html! {
         <section class="stage-card reason" aria-label={text::narration::ASK_WHY} tabindex="0">
             { close_button(on, Msg::ToggleWhy) }
-            { why::reason_of(decision) }
+            <div class="why-card">{ for cards.iter().map(why::reason) }</div>
         </section>
     }
 }

@@ -14,6 +14,7 @@ use raftglass_sim::{Notification, NotificationKind, World};
 use raftglass_text::Sentence;
 use raftglass_text::learn::introduction::Moment;
 use raftglass_view::common::views::ServerView;
+use raftglass_view::common::why::Card;
 use raftglass_view::learn::scene::{Phase, Scene};
 use raftglass_view::learn::staging::is_staging;
 use raftglass_view::stage::narration::{Narrator, Story, is_stop};
@@ -47,6 +48,9 @@ pub trait Narrate {
 
     /// Returns the notification that the sentence is about.
     fn event(&self) -> Option<&Notification>;
+
+    /// Returns the cards of *Why?* for that notification.
+    fn explanations(&self, world: &World) -> Vec<Card>;
 
     fn sentence(&self) -> Option<String>;
 
@@ -226,6 +230,10 @@ impl Narrate for Narration {
             .story()
             .filter(|story| self.loss.is_none() && !story.has_ended())
             .map(|story| &story.notification)
+    }
+
+    fn explanations(&self, world: &World) -> Vec<Card> {
+        self.narrator.story().map(|story| story.explanations(world)).unwrap_or_default()
     }
 
     fn sentence(&self) -> Option<String> {

@@ -229,6 +229,15 @@ pub fn why_sides_of_a_count() -> (String, String) {
     (t!("has").to_owned(), t!("needs").to_owned())
 }
 
+/// Returns the rule that keeps a leader without a majority from committing.
+pub fn why_no_commit() -> Rule {
+    rule(
+        t!("Cannot commit"),
+        "§5.3",
+        t!("A commit needs a majority. This leader is cut off, and has not heard of the later term."),
+    )
+}
+
 /// Returns the rule of the paper that applies when a candidate's vote request is refused.
 pub fn why_no_vote() -> Rule {
     rule(
@@ -248,6 +257,7 @@ pub mod why_name {
     pub const VOTES: Label = label!("votes");
     pub const VOTERS: Label = label!("from");
     pub const HEARD: Label = label!("heard from");
+    pub const REACHED: Label = label!("servers reached");
     pub const NEW_ENTRIES: Label = label!("new entries");
     pub const STORED_ON: Label = label!("on the disks of");
     pub const ENTRY_TERM: Label = label!("the entry's term");

@@ -51,6 +51,18 @@ impl Card {
         }
     }
 
+    /// Returns the card of an outdated leader, whose `reached` servers, including itself, are no majority.
+    pub(crate) fn of_cut_off_leader(server: ServerId, reached: usize, majority: usize) -> Card {
+        let rule = text::why_no_commit();
+        Card {
+            server,
+            rule,
+            sides: text::why_sides_of_a_count(),
+            compared: vec![comparison_row(name::REACHED, reached, majority).decisive()],
+            outcome: rule.name.to_owned(),
+        }
+    }
+
     #[must_use]
     pub fn new(server: ServerId, decision: &Decision) -> Card {
         Card {

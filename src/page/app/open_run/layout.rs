@@ -182,11 +182,11 @@ impl OpenRun {
     }
 
     fn card(&self) -> Html {
-        self.slot(match (self.reason(), self.narration.as_ref().and_then(|narration| narration.event())) {
-            (Some(_), _) if self.wrong_answer().is_some() => Slot::WrongAnswer,
-            (Some(_), Some(event)) => Slot::Reason(&event.what),
-            _ => Slot::Selection,
-        })
+        match (self.reason(), &self.narration) {
+            (Some(_), _) if self.wrong_answer().is_some() => self.slot(Slot::WrongAnswer),
+            (Some(_), Some(narration)) => self.slot(Slot::Reason(&narration.explanations(self.world()))),
+            _ => self.slot(Slot::Selection),
+        }
     }
 
     /// Returns the bar's actions. The faults of a challenge need a chosen target, so they are in its cards.

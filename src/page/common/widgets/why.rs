@@ -1,15 +1,9 @@
 //! The *Why?* card: the rule behind a decision, and the numbers that were compared.
 
 use super::citation::citation;
-use raftglass_sim::NotificationKind;
 use raftglass_text::panels::events as text;
 use raftglass_view::common::why::{Card, Compared};
 use yew::{Html, classes, html};
-
-/// Renders the card that explains the rule behind a decision, or nothing if `event` is not a decision.
-pub fn reason_of(event: &NotificationKind) -> Html {
-    Card::of(event).map_or_else(Html::default, |card| html! { <div class="why-card">{ reason(&card) }</div> })
-}
 
 /// Renders the Raft rule behind a server's decision, and the values that it compared.
 pub fn reason(card: &Card) -> Html {

@@ -3,8 +3,10 @@
 use super::retained::newest_first;
 use super::topic::Topic;
 use super::{conclusion, is_part_of, statement};
+use crate::common::why::Card;
 use crate::stage::reason::{Operands, Reason};
 use raftglass_raft::{Decision, Index, Payload, ServerId};
+use raftglass_sim::facts::Availability;
 use raftglass_sim::{ClientStep, Micros, Notification, NotificationKind, Weight, World, weight};
 use raftglass_text::stage::statement::Statement;
 use raftglass_text::{self as text, Sentence};
@@ -173,6 +175,18 @@ impl Story {
             (_, reason) => reason.as_ref().and_then(Reason::sentence),
         };
         own.unwrap_or_else(|| text::notification(what))
+    }
+
+    /// Returns the cards of *Why?*, one for each claim of the sentence. That of an outdated leader comes first.
+    #[must_use]
+    pub fn explanations(&self, world: &World) -> Vec<Card> {
+        let mut cards = Vec::new();
+        if let Some(&Statement::TwoLeaders { old, .. }) = self.told_statement() {
+            let reached = Availability::of(world).reached_by(old).len();
+            cards.push(Card::of_cut_off_leader(old, reached, world.members().majority()));
+        }
+        cards.extend(Card::of(&self.notification.what));
+        cards
     }
 
     /// Returns the operands as they are in `world`, or `None` if there are none to draw.

@@ -138,6 +138,21 @@ fn a_step_down_is_told_before_the_answer_to_the_same_message() {
 }
 
 #[test]
+fn why_explains_both_of_two_leaders() {
+    let explained = |fault: &str| {
+        let world = world(&format!("\nelect S1\nwait 99ms\n{fault}\nelect S3"));
+        let cards = Story::of_moment(&world).expect("a story").explanations(&world);
+        let line = |card: &crate::common::why::Card| {
+            let row = &card.compared[0];
+            format!("{} {}: {} {} {}", card.server, card.rule.name, row.one, row.sign, row.other)
+        };
+        cards.iter().map(line).collect::<Vec<_>>()
+    };
+    assert_eq!(explained("partition S1 S2"), ["S1 Cannot commit: 2 < 3", "S3 Win the election: 3 ≥ 3"]);
+    assert_eq!(explained("crash S1"), ["S3 Win the election: 3 ≥ 3"]);
+}
+
+#[test]
 fn a_story_has_an_ending() {
     let stored = "elect S1\npropose S1 \"set x 1\"\nwait until all key x 1";
     for (setup, lines, expected) in [
