@@ -137,6 +137,10 @@ impl Tools for PanelTools {
         self.lessons.service()
     }
 
+    fn has_line_failed(&self) -> bool {
+        self.palette.has_line_failed()
+    }
+
     fn task_kind(&self) -> Option<TaskKind> {
         self.lessons.task_kind()
     }

@@ -50,6 +50,11 @@ pub trait Tools: Any {
         actions::on(subject, world, forbidden).iter().find(|offer| offer.key == Some(key)).map(Msg::from)
     }
 
+    /// Returns whether the script line of the last [`RunEvent::Typed`] has failed at once.
+    fn has_line_failed(&self) -> bool {
+        false
+    }
+
     /// Returns the kind of the open task, if any.
     fn task_kind(&self) -> Option<TaskKind> {
         None

@@ -59,9 +59,14 @@ impl PaletteTool {
         let is_script_line = Script::parse(line)
             .is_ok_and(|script| matches!(script.lines.first(), Some(Line::Setup(_) | Line::Step { .. })));
         if is_script_line {
+            self.result.failed = false;
             self.handle_message(run, timeline, &PaletteMsg::Run(line.to_owned()));
         }
         is_script_line
+    }
+
+    pub fn has_line_failed(&self) -> bool {
+        self.result.failed
     }
 
     pub fn handle_message(
@@ -96,7 +101,7 @@ impl PaletteTool {
         let mut runner = LineRunner::new(script, run);
         match runner.start(run, timeline) {
             LineState::Failed(failure) if self.completion_context.is_none() => {
-                run.brief_notice(text::line_failed(line, &scripts::failure(&failure)));
+                self.refuse(run, text::line_failed(line, &scripts::failure(&failure)));
             }
             LineState::Failed(failure) => self.set_result(scripts::failure(&failure), true),
             // A line that only checks a condition keeps the palette open to show the result.
@@ -112,11 +117,10 @@ impl PaletteTool {
 
     /// Shows an error in the palette or, if that is closed, as a notice.
     fn refuse(&mut self, run: &RunState, reason: String) {
-        if self.completion_context.is_some() {
-            self.set_result(reason, true)
-        } else {
-            run.brief_notice(reason)
+        if self.completion_context.is_none() {
+            run.brief_notice(reason.clone());
         }
+        self.set_result(reason, true);
     }
 
     fn set_result(&mut self, sentence: String, failed: bool) {

@@ -12,6 +12,9 @@ test("after a script line, Send a command sends the example instead of repeating
   const field = page.locator("#command");
   const isCrashed = async () => (await page.locator('[data-server="S4"]').getAttribute("data-role")) === "stopped";
   await cluster.leader();
+  await cluster.send("crash S9");
+  await advanceUntil(page.getByText("There is no S9").first());
+  assert.equal(await field.inputValue(), "crash S9");
   await cluster.send("crash S4");
   await soon(isCrashed, true, passing(page));
   assert.equal(await field.inputValue(), "");

@@ -20,7 +20,10 @@ impl OpenRun {
         self.last_command = match text.parse::<kv::Proposal>() {
             // Text that does not start like a client command may be a script line.
             Err(kv::ParseError::UnknownVerb { .. }) if self.notify(RunEvent::Typed(input)) => {
-                self.clear_command_field(input);
+                // A failed line stays, so that it can be corrected.
+                if !self.tools.as_ref().is_some_and(|tools| tools.has_line_failed()) {
+                    self.clear_command_field(input);
+                }
                 LastCommand::Nothing
             }
             Err(error) => LastCommand::Failed(CommandError::Parse(error)),
