@@ -9,6 +9,7 @@ use raftglass_sim::{Action, Server};
 use raftglass_text::stage as text;
 use raftglass_view::learn::prompt::{PromptedAction, Target};
 use raftglass_view::learn::scene::Scene;
+use raftglass_view::panels::network::partition::Groups;
 use raftglass_view::stage::geometry::{Ring, TIMER_GAP};
 use raftglass_view::stage::lines_between_servers::px;
 use raftglass_view::stage::reason::Part;
@@ -40,11 +41,10 @@ impl Annotations {
         self.has_reloaded |=
             actions.iter_from(searched.min(actions.len())).any(|placed| placed.action == Action::ReloadAll);
         let has_value = world.servers().filter_map(Server::kv).any(|kv| kv.pairs().len() > 0);
-        self.storage = run
-            .session
-            .disk_storage()
-            .filter(|_| has_value && !self.has_reloaded && run.task.is_none())
-            .map(WebStorage::name);
+        // A partition's line could run through the hint.
+        let invites_reload =
+            has_value && !self.has_reloaded && run.task.is_none() && Groups::of(world).is_whole();
+        self.storage = run.session.disk_storage().filter(|_| invites_reload).map(WebStorage::name);
     }
 
     /// Brings back the hint, since none of the actions so far was the user's.

@@ -262,6 +262,9 @@ fn template(document: &Document, icon: MessageIcon, has_cargo: bool) -> Option<E
     }
     append(&item, &[arrow, count, button])?;
     let (layer, drawing) = (document.create_element("div").ok()?, create("svg", &[("role", "none")])?);
+    if has_cargo {
+        layer.set_attribute("class", "loaded").ok()?;
+    }
     append(&drawing, &[item])?;
     append(&layer, &[drawing])?;
     Some(layer)
