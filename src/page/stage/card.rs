@@ -18,6 +18,7 @@ use crate::page::common::widgets::buttons::{Button, action_row, button_row, clos
 use crate::page::common::widgets::why;
 use raftglass_embed::Panel;
 use raftglass_text::stage as text;
+use raftglass_view::common::why::Card;
 use raftglass_view::learn::prompt::{PromptedAction, Target};
 use raftglass_view::stage::actions::Group;
 use selected::{InspectorContent, Selected};
@@ -133,7 +134,7 @@ fn pass_focus_to(element: &Element) {
 }
 
 /// Renders the card of *Why?*.
-pub fn reason(cards: &[raftglass_view::common::why::Card], on: &Callback<Msg>) -> Html {
+pub fn reason(cards: &[Card], on: &Callback<Msg>) -> Html {
     html! {
         <section class="stage-card reason" aria-label={text::narration::ASK_WHY} tabindex="0">
             { close_button(on, Msg::ToggleWhy) }

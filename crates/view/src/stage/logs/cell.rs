@@ -412,7 +412,8 @@ mod tests {
 
     #[test]
     fn a_long_value_takes_no_key_from_another_cell() {
-        let [row, _] = rows(&["x 1", "y 2", "x banana", "x distributed", "name 3", "name Al", "name Alice"], 52.0, 34);
+        let [row, _] =
+            rows(&["x 1", "y 2", "x banana", "x distributed", "name 3", "name Al", "name Alice"], 52.0, 34);
         assert_eq!(row, ["x=1", "y=2", "banana", "x=dis…", "name=3", "n…=Al", "Alice"]);
     }
 

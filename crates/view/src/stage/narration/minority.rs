@@ -74,7 +74,9 @@ fn repeating_candidate(notification: &Notification, world: &World) -> Option<Ser
     }
     let has_repeated = before(world, notification)
         .filter_map(|earlier| decision_of(earlier, *server))
-        .take_while(|earlier| !matches!(earlier, Decision::AcceptLeader { .. } | Decision::BecomeLeader { .. }))
+        .take_while(|earlier| {
+            !matches!(earlier, Decision::AcceptLeader { .. } | Decision::BecomeLeader { .. })
+        })
         .any(is_campaign);
     has_repeated.then_some(*server)
 }

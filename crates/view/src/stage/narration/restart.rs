@@ -7,7 +7,9 @@ use super::retained::newest_first;
 use super::{Topic, disks};
 use crate::stage::quick_actions::user_journeys;
 use crate::stage::reason::truncation_before;
-use crate::stage::service::{LostWrite, in_sentence, is_written, latest_values, shown_key, shown_value, unknown_label};
+use crate::stage::service::{
+    LostWrite, in_sentence, is_written, latest_values, shown_key, shown_value, unknown_label,
+};
 use crate::stage::waiting;
 use raftglass_raft::{Decision, Index, Log, ServerId, ServerSet};
 use raftglass_sim::facts::{Availability, unreadable_disks};
@@ -88,14 +90,17 @@ impl Restart {
             _ => false,
         });
         let key = shown_key(world);
+        let is_written = is_written(world, &key);
+        // The rest of a reload's story is the return of the value. A single server also catches up without one.
+        let goal = if is_written || server.is_some() { last_committed(world) } else { Index::ZERO };
         Some(Restart {
             server,
             power_cut: power_cut(world, last.at),
             boot: disks::read_in(restart?, world),
             servers: started().map(Server::id).collect(),
-            is_written: is_written(world, &key),
+            is_written,
             key,
-            goal: last_committed(world),
+            goal,
             log: started().map(Server::log).max_by_key(|log| log.last())?.clone(),
             beat: if server.is_some() { Beat::Boot } else { beat },
             has_applied: false,
@@ -148,7 +153,7 @@ impl Restart {
                 Beat::Blocked
             }
             (Beat::Boot, _) => {
-                if self.server.is_none() && self.awaits_value() {
+                if self.server.is_none() {
                     self.due = self.time_until_caught_up(world, 1);
                 }
                 Beat::Waiting
@@ -240,7 +245,7 @@ impl Restart {
             Beat::PowerCut => self.power_cut.clone(),
             Beat::Boot => self.boot.clone(),
             // The repair of a single server's log is worth telling.
-            Beat::Waiting if !paced || server.is_some() || !self.awaits_value() => return None,
+            Beat::Waiting if !paced || server.is_some() || self.goal == Index::ZERO => return None,
             Beat::Waiting => Statement::AwaitsLeader { key },
             Beat::Blocked => Statement::CannotRebuild { key, obstacle: self.obstacle(world)? },
             Beat::Replay | Beat::CatchUp => self.replay.as_ref()?.statement.clone(),
@@ -285,13 +290,8 @@ impl Restart {
         None
     }
 
-    /// Returns whether the servers may have a value to rebuild. If not, the ordinary sentences tell their wait.
-    fn awaits_value(&self) -> bool {
-        self.is_written && self.goal > Index::ZERO
-    }
-
     fn obstacle(&self, world: &World) -> Option<Obstacle> {
-        if !self.awaits_value() {
+        if self.goal == Index::ZERO || !self.is_written {
             return None;
         }
         let availability = Availability::of(world);

@@ -90,17 +90,21 @@ fn the_last_sentence_says_what_is_missing_or_how_far_the_value_is_back() {
 #[test]
 fn a_key_that_was_never_written_is_not_awaited() {
     for (lines, action, expected) in [
-        ("", Action::ReloadAll, "S1, S2, S3, S4 and S5 have caught up."),
-        ("propose S1 \"get x\"\nwait 99ms", Action::ReloadAll, "S1, S2, S3, S4 and S5 have caught up."),
+        ("", Action::ReloadAll, "commits its no-op"),
+        ("propose S1 \"get x\"\nwait 99ms", Action::ReloadAll, "commits its no-op"),
         ("crash S2", restart_s2(), "S2 has caught up."),
         ("crash S2\ndisconnect S2", restart_s2(), "S2 cannot win: it reaches only 1 of 5 servers."),
-        ("crash S1\ncrash S2\ncrash S3", Action::ReloadAll, "The cluster cannot commit: it needs a majority."),
+        (
+            "crash S1\ncrash S2\ncrash S3",
+            Action::ReloadAll,
+            "The cluster cannot commit: it needs a majority.",
+        ),
     ] {
         let mut playing = Playing::of(world(&format!("\nelect S1\nwait 200ms\n{lines}")));
         playing.act(action);
         let told = playing.told_after(1_500);
         assert!(!told.iter().any(|sentence| sentence.starts_with("x ")), "{lines}: {told:#?}");
-        assert!(playing.sentence().starts_with(expected), "{lines}: {told:#?}");
+        assert!(playing.sentence().contains(expected), "{lines}: {told:#?}");
     }
 }
 

@@ -119,12 +119,15 @@ fn after_a_jump_a_repeated_campaign_cannot_win() {
 fn step_keeps_the_votes_of_a_minority_and_the_campaigns_that_matter() {
     let after = |fault: &str| steps(world(&format!("\nelect S1\nwait 99ms\n{fault}")), 12);
     let pair = after("partition S4 S5");
-    assert!(pair[0].contains("times out") && pair[11].contains("votes for"), "{pair:#?}");
-    assert!(pair[10].contains("cannot win: it reaches only 2 of 5 servers"), "{pair:#?}");
+    let story = ["S4 times out", "S5 votes", "S5 times out", "S4 votes", "S4 cannot win", "S5 votes"];
+    playing::assert_sentences(&pair[..story.len()], &story);
     // S5 deposes each leader, and without a majority the status gives the reason.
     for fault in ["cut S1 S5\ncut S2 S5\ncut S3 S5\ncut S4 S5", "crash S1\ncrash S2\ncrash S3"] {
         let sentences = after(fault);
-        assert!(sentences.iter().all(|told| !told.is_empty() && !told.contains("cannot win")), "{sentences:#?}");
+        assert!(
+            sentences.iter().all(|told| !told.is_empty() && !told.contains("cannot win")),
+            "{sentences:#?}"
+        );
     }
 }
 
