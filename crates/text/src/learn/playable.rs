@@ -318,7 +318,7 @@ impl Outcome {
             Outcome::TotalLoss => t!("Every message is lost, so no new write succeeds.").to_owned(),
             Outcome::Paused(server) => t!("{server} is suspended.", server),
             Outcome::ElectedWithoutEntry(server) => {
-                t!("{server} was elected without a committed entry.", server)
+                t!("{server} was elected although it lacks a committed entry.", server)
             }
             Outcome::Unsafe => t!("One of Raft's safety properties is violated.").to_owned(),
         };

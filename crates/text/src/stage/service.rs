@@ -169,16 +169,20 @@ pub fn wrong_answer(WrongAnswer { request, before, .. }: &WrongAnswer) -> Senten
 
 /// Tells that a confirmed write is in no log any more. Its `value` is `None` if it deleted the key.
 pub fn lost_write(client: Option<ClientId>, key: &str, value: Option<&str>) -> Sentence {
-    let client = client.map_or_else(|| t!("A client").to_owned(), |client| client.to_string());
-    Sentence::new(
-        "",
-        match value {
-            Some(value) => {
-                t!("{client} was told that {key} is {value}, and that write is gone.", client, key, value)
-            }
-            None => t!("{client} was told that {key} is deleted, and that write is gone.", client, key),
-        },
-    )
+    // In Chinese, a space follows a client's name, but not the words “A client”.
+    let sentence = match (client, value) {
+        (Some(client), Some(value)) => {
+            t!("{client} was told that {key} is {value}, and that write is gone.", client, key, value)
+        }
+        (Some(client), None) => {
+            t!("{client} was told that {key} is deleted, and that write is gone.", client, key)
+        }
+        (None, Some(value)) => {
+            t!("A client was told that {key} is {value}, and that write is gone.", key, value)
+        }
+        (None, None) => t!("A client was told that {key} is deleted, and that write is gone.", key),
+    };
+    Sentence::new("", sentence)
 }
 
 /// Returns the title and the detail that explain the outline of a lost write.

@@ -77,11 +77,27 @@ fn the_longest_log_erases_a_committed_write_only_under_the_wrong_rule() {
         Vec::from_iter(watch(tab, |_| {}).into_iter().map(|(sentence, _)| sentence).skip(1))
     };
     let erasure = [
-        "S3 was elected without a committed entry.",
+        "S3 was elected although it lacks a committed entry.",
         "A client was told that x is 9, and that write is gone.",
     ];
     assert_eq!(sentences("length-only"), erasure);
     assert!(sentences("last-term-then-length").concat().contains("refuses to vote for S3"));
+}
+
+#[test]
+fn the_longest_log_ends_without_a_trace_of_the_lost_write() {
+    for name in ["longest-log", "zh/longest-log"] {
+        let tab = &mut open(ARTICLE_FIGURES, name);
+        let mentions =
+            |tab: &Tab, words: &str| view(tab).description.iter().filter(|line| line.contains(words)).count();
+        assert_eq!(mentions(tab, "set x 9"), 2, "{name}");
+        tab.send(TaskMsg::Press(0));
+        watch(tab, |_| {});
+        assert!(view(tab).goals[0].is_reached, "{name}");
+        assert_eq!([mentions(tab, "9"), mentions(tab, "committed")], [0, 0], "{:#?}", view(tab).description);
+        // Without a reason, the card and the marks are those of the lost write.
+        assert_eq!(tab.learning.scene().unwrap().reason, None, "{name}");
+    }
 }
 
 #[test]

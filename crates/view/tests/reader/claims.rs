@@ -227,7 +227,7 @@ impl Claim<'_> {
             Some(ends.flatten().flatten().any(|answer| parse(&answer).1 == self.numbers))
         } else if self.has("had already been told") || self.has("no order of the clients") {
             Some(!world.check_client_history().wrong.is_empty())
-        } else if self.has("elected without a committed entry") {
+        } else if self.has("although it lacks a committed entry") {
             let mut violations = world.violations().iter().map(|found| (found.invariant, found.server));
             Some(violations.any(|found| found == (Invariant::LeaderCompleteness, id(self.numbers[0]))))
         } else if self.has("safety properties is violated") {

@@ -48,6 +48,11 @@ const ELECTION_GOALS: [&str; 3] = ["split-vote", "leaders 2", "no leader then le
 const EXTENSIONS: &str = "pre-vote=on check-quorum=on";
 
 pub fn figure(seed: u64) -> String {
+    figure_with(FAULTS[seed as usize % FAULTS.len()], seed)
+}
+
+/// Returns a figure whose fifth and sixth buttons have the actions of `fault`.
+pub fn figure_with(fault: [&str; 2], seed: u64) -> String {
     let mut random = Generator::new(seed, b"figure", 0);
     let mut below = |end: usize| random.below(end as u64) as usize;
     let servers = 3 + below(3);
@@ -57,7 +62,7 @@ pub fn figure(seed: u64) -> String {
         "raftglass seed={seed} servers={servers} {settings}\nelect S1\npropose S1 \"set x 1\"\nwait 99ms\n{hide}\n\
          button write\nbutton \"Unplug\" disconnect leader\nbutton \"Heal\" heal-all\nbutton \"Tie\" timeout followers\n"
     );
-    let faults = [FAULTS[seed as usize % FAULTS.len()], FAULTS[below(FAULTS.len())]];
+    let faults = [fault, FAULTS[below(FAULTS.len())]];
     for (number, actions) in faults.concat().iter().enumerate() {
         text += &format!("button \"{number}\" {actions}\n");
     }

@@ -1,6 +1,7 @@
 //! A figure tells the most important thing that a press has done, and its sentence comes to rest.
 
 use super::cases::{Case, Route};
+use super::generated;
 use super::playable::{story, view};
 use super::tab::Tab;
 use super::truth::FigureCheck;
@@ -10,9 +11,12 @@ use raftglass_view::learn::message::TaskMsg;
 use raftglass_view::stage::service::ServiceView;
 
 fn open(servers: u8, lines: &str) -> Tab {
-    let script = format!("raftglass servers={servers}\nelect S1\nwait 50ms\n{lines}");
+    open_script(&format!("raftglass servers={servers}\nelect S1\nwait 50ms\n{lines}"))
+}
+
+fn open_script(script: &str) -> Tab {
     let case = Case { file: String::new(), route: Route::Inline, query: "embed" };
-    Tab::new(&case, Script::parse(&script).unwrap())
+    Tab::new(&case, Script::parse(script).unwrap())
 }
 
 /// Plays some frames of 20 virtual milliseconds, checks each against the oracle, and returns their sentences.
@@ -72,11 +76,32 @@ fn a_press_that_restarts_or_isolates_the_leader_is_told_as_that_alone() {
     }
 }
 
+/// Random presses hardly ever overwrite a confirmed write, so these two do.
+#[test]
+fn generated_figures_rest_on_the_card_of_a_lost_write() {
+    let fault = ["disk followers fake-fsync and write", "reload-all and timeout S3"];
+    let mut losses = 0;
+    for seed in 0..16 {
+        let tab = &mut open_script(&generated::figure_with(fault, seed));
+        let check = &mut FigureCheck::of(tab).unwrap();
+        for button in [4, 5] {
+            tab.send(TaskMsg::Press(button));
+            checked_sentences(tab, check, 25);
+        }
+        losses += usize::from(view(tab).sentence.sentence.contains("that write is gone"));
+    }
+    assert!(losses >= 4, "{losses}");
+}
+
 #[test]
 fn both_directions_of_a_link_are_told_as_one() {
     for (start, actions, sentence) in [
         ("", "cut S2 S3 and cut S3 S2", "The link between S2 and S3 is cut."),
-        ("", "cut S2 S3 and cut S3 S2 and cut S5 S4 and cut S4 S5", "The link between S4 and S5 is cut. The same goes for 1 more."),
+        (
+            "",
+            "cut S2 S3 and cut S3 S2 and cut S5 S4 and cut S4 S5",
+            "The link between S4 and S5 is cut. The same goes for 1 more.",
+        ),
         ("", "cut S2 S3 and cut S2 S4", "The link from S2 to S4 is cut. The same goes for 1 more."),
         ("partition S4 S5", "heal S3 S4 and heal S4 S3", "The link between S3 and S4 works again."),
     ] {

@@ -29,6 +29,7 @@ impl FigureCheck {
         let view = tab.learning.playable().ok_or("a figure loses its buttons")?;
         let world = tab.world();
         check_marks(world)?;
+        check_card(tab, view)?;
         if !self.witness.follow(world) {
             self.witness = Witness::new(&self.figure);
             // The timeline can go back into the lines that set the figure up.
@@ -97,6 +98,13 @@ fn refusal_holds(text: &str, world: &World) -> bool {
         "All servers are running." => oracle::running(world).count() == world.members().len(),
         _ => !text.contains("outdated"),
     }
+}
+
+/// Checks that no other card, such as that of a success, takes the place of a lost write's.
+fn check_card(tab: &Tab, view: &PlayableView) -> Verdict {
+    let has_other_card = tab.learning.scene().is_some_and(|scene| scene.reason.is_some());
+    let tells_loss = view.sentence.sentence.contains("that write is gone");
+    check(!(tells_loss && has_other_card), "a lost write is told beside the card of another event")
 }
 
 fn check_marks(world: &World) -> Verdict {

@@ -222,8 +222,9 @@ impl Commentary {
     }
 
     /// Returns the marks: the operands of a repair, a step-down or a refused vote, or the tally of the latest write.
+    /// A lost write comes first, as in the sentence. It has a card and marks of its own, which a reason would replace.
     pub fn reason(&self, world: &World) -> Option<Reason> {
-        if !self.shows(Concept::Logs) {
+        if !self.shows(Concept::Logs) || self.has_lost_write() {
             return None;
         }
         let Events { refusal, rejection, repair, .. } = &self.events;
@@ -271,8 +272,13 @@ impl Commentary {
         }
     }
 
+    /// Returns whether a confirmed write has been lost since the press.
+    fn has_lost_write(&self) -> bool {
+        self.lost.len() > self.lost_before
+    }
+
     fn damage(&self, world: &World) -> Option<Sentence> {
-        if self.lost.len() > self.lost_before {
+        if self.has_lost_write() {
             return self.lost.last().map(LostWrite::sentence);
         }
         // A lost write causes further violations, which are no news.
