@@ -11,14 +11,15 @@ const PHONE = { viewport: { width: 390, height: 664 } };
 test("an entry in flight is in front of a heartbeat at the same place", async (t) => {
   const lines = 'elect S1\nwait 99ms\npropose S1 "set x 1"\nwait 1ms\ntimer S1 1ms\nwait 9ms';
   const { page } = await openStage(t, after(`raftglass servers=3 latency=20..20ms\n${lines}`));
-  await page.locator(".flights .heartbeat").first().waitFor();
-  const inFront = await page.locator(".flights .heartbeat.asks .outline").evaluateAll((dots) =>
-    dots.map((dot) => {
-      const { x, y, width, height } = dot.getBoundingClientRect();
-      return document.elementFromPoint(x + width / 2, y + height / 2)?.closest(".glyph")?.querySelector(".cargo")?.textContent;
+  await page.locator(".flights .cargo").first().waitFor();
+  const stacks = await page.locator(".flights .glyph .cargo").evaluateAll((entries) =>
+    entries.map((entry) => {
+      const { x, y, width, height } = entry.getBoundingClientRect();
+      const messages = document.elementsFromPoint(x + width / 2, y + height / 2).flatMap((part) => part.closest(".glyph") ?? []);
+      return [...new Set(messages.map((message) => (message.querySelector(".cargo") ? "entry" : "heartbeat")))];
     }),
   );
-  assert.deepEqual(inFront, ["x=1", "x=1"]);
+  assert.deepEqual(stacks, [["entry", "heartbeat"], ["entry", "heartbeat"]]);
 });
 
 test("the invitation to reload is hidden during a partition", async (t) => {
