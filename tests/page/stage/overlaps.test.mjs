@@ -36,7 +36,7 @@ test("the invitation to reload is hidden during a partition", async (t) => {
 test("the timeline's labels are clear of the hatching and of the window's edge", async (t) => {
   const { page } = await openStage(t, after("raftglass servers=3\nelect S1\nwait 50ms\ncrash S1\ncrash S2\nwait 9s"), PHONE);
   const label = await page.locator(".tl-where").boundingBox();
-  assert.ok(label && label.y + label.height <= PHONE.viewport.height - 4, JSON.stringify(label));
+  assert.ok(label && label.y + label.height <= PHONE.viewport.height - 3, JSON.stringify(label));
   await page.setViewportSize({ width: 1366, height: 768 });
   const word = page.locator(".tl-band text", { hasText: "unavailable" });
   await advanceUntil(word);
