@@ -61,6 +61,8 @@ pub mod cli;
 mod lessons;
 // The library's public modules, and the aliases that earlier releases need.
 mod released;
+#[cfg(any(feature = "npm_cli", feature = "serve", all(feature = "page", target_arch = "wasm32")))]
+mod zip;
 
 // The web app, which `main.rs` starts. `page.rs` points to its yew root, its frame loop and its use of localStorage.
 #[cfg(all(feature = "page", target_arch = "wasm32"))]

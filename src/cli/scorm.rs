@@ -18,9 +18,7 @@ use raftglass_text::learn::challenges;
 use raftglass_text::learn::lessons::{address_of, packed};
 use raftglass_text::learn::{practice, practice_ui};
 use raftglass_text::{self as text, cli};
-use rawzip::time::UtcDateTime;
-use rawzip::{CompressionMethod, ZipArchiveWriter, crc32};
-use std::io::Write as _;
+use rawzip::crc32;
 
 /// HTML template of the SCORM package's launch page, which the learning platform opens.
 const LAUNCH_PAGE: &str = include_str!("../../www/scorm/start.html");
@@ -32,8 +30,6 @@ const LAUNCH_STYLES: &str = include_str!("../../www/scorm/scorm.css");
 const CUSTOM_SCRIPT_PATH: &str = "lesson.txt";
 /// Unix time of 1980-01-01, the earliest date in a zip file. A fixed timestamp makes packages reproducible.
 const ZIP_EPOCH: i64 = 315_532_800;
-/// Deflate level, out of 10. Higher levels are slower and save little.
-const COMPRESSION_LEVEL: u8 = 6;
 
 /// The name that selects practice questions, as in `practice` or `practice=elected*5`, and the kind in their
 /// `raft-result` events.
@@ -151,7 +147,8 @@ impl Unit {
         files.extend(self.scripts.iter().cloned());
         let manifest = self.manifest(&files).into_bytes();
         files.insert(0, ("imsmanifest.xml".to_owned(), manifest));
-        zip(&files)
+        // Writing to memory cannot fail, and all file names of the site are valid.
+        crate::zip::zip(&files, ZIP_EPOCH).unwrap_or_default()
     }
 
     fn launch_page(&self, first_result: bool) -> String {
@@ -220,31 +217,4 @@ fn warn_about_script(name: &str, script: &Script, host: &mut dyn Host) {
 fn is_gradable(script: &Script) -> bool {
     let answers = |line: &Line| matches!(line, Line::Answer { .. } | Line::Guess { .. });
     Challenge::of(script).is_some() || script.lines.iter().any(answers)
-}
-
-fn zip(files: &[File]) -> Vec<u8> {
-    let mut package = Vec::new();
-    // Writing to memory cannot fail, and all file names of the site are valid.
-    write_zip(files, &mut package).unwrap_or_default();
-    package
-}
-
-fn write_zip(files: &[File], package: &mut Vec<u8>) -> Result<(), rawzip::Error> {
-    let mut archive = ZipArchiveWriter::new(package);
-    for (name, bytes) in files {
-        let file = archive
-            .new_file(name.as_str())
-            .compression_method(CompressionMethod::DEFLATE)
-            .last_modified(UtcDateTime::from_unix(ZIP_EPOCH));
-        let (mut entry, config) = file.start()?;
-        // The descriptor needs the checksum of the uncompressed bytes, while the entry receives the
-        // compressed ones.
-        let mut writer = config.wrap(std::io::sink());
-        writer.write_all(bytes)?;
-        let (_, descriptor) = writer.finish()?;
-        entry.write_all(&miniz_oxide::deflate::compress_to_vec(bytes, COMPRESSION_LEVEL))?;
-        entry.finish(descriptor)?;
-    }
-    archive.finish()?;
-    Ok(())
 }

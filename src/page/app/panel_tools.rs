@@ -187,8 +187,8 @@ impl PanelTools {
                 context.timeline.at_head(context.run, |run| self.share.handle_message(run, msg));
             }
             ToolMsg::Share(msg) => self.share.handle_message(context.run, msg),
-            ToolMsg::Learn(LearnMsg::Print(msg @ (PrintMsg::SaveSheet | PrintMsg::SaveKey))) => {
-                self.lessons.learn_dialog.printable_exam.save(*msg, context.run.on);
+            ToolMsg::Learn(LearnMsg::Print(PrintMsg::Save)) => {
+                self.lessons.learn_dialog.printable_exam.save(context.run.on);
             }
             ToolMsg::File(msg) => self.files.set_file(msg),
             ToolMsg::Picture(msg) => self.picture.handle_message(context.run, context.timeline, msg),

@@ -9,6 +9,7 @@ use raftglass_raft::{EntryId, ServerId, Term};
 pub const RESUMED: Label = label!(
     "Welcome back. All running servers restarted from their disks, as saved in this browser. They lost their memory, including commitIndex, and have to learn again what is committed."
 );
+pub const SAVE_KEY: Label = label!("Save the key");
 pub const DISK_FAULTS: Label = label!("Disk faults");
 pub const HEAL_SHORT: Label = label!("Heal");
 pub const PARTITION_ABOUT: Label = label!(

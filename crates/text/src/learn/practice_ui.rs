@@ -37,7 +37,7 @@ pub const NUMBER: Label = label!("Your answer: a number");
 
 pub const PRINT: Label = label!("Print an exam");
 pub const PRINT_ABOUT: Label = label!(
-    "New questions of all kinds, from easy to hard. Open the saved files in a browser to print them. The key has the answers with their reasons."
+    "New questions each time, of all kinds, from easy to hard. The zip file contains the sheets and their answer key, so do not hand it out. Unzip it, and print the files from a browser."
 );
 /// Label of the field for the number of questions in a printed exam.
 pub const QUESTIONS: Label = label!("Questions");
@@ -45,7 +45,6 @@ pub const QUESTIONS: Label = label!("Questions");
 /// same difficulty.
 pub const VERSIONS: Label = label!("Versions");
 pub const SAVE_SHEET: Label = label!("Save the exam");
-pub const SAVE_KEY: Label = label!("Save the key");
 pub const REPEATS: Label =
     label!("There are too few different questions, so some on a sheet are alike. Ask for fewer questions.");
 pub const NOT_SAVED: Label = label!("The browser could not save the file.");
@@ -117,3 +116,7 @@ pub fn place(number: Option<(usize, usize)>, level: Option<Label>) -> String {
 pub fn stands_at(step: usize) -> String {
     t!("The servers after step {step}:", step)
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use crate::earlier_names::retired::SAVE_KEY;

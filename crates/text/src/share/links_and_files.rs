@@ -223,6 +223,14 @@ pub fn text_not_saved(name: &str) -> String {
     )
 }
 
+/// Returns the hint for a zip file of texts whose download may have been blocked.
+pub fn archive_not_saved(name: &str) -> String {
+    t!(
+        "{name} not downloaded? The embedding page may block downloads. Copy each text into a file with its name instead.",
+        name
+    )
+}
+
 /// Returns the hint for a picture whose download may have been blocked.
 pub fn picture_not_saved(name: &str) -> String {
     t!(

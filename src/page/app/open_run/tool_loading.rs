@@ -51,7 +51,7 @@ impl OpenRun {
                 ToolMsg::Timeline(_) | ToolMsg::Invariants(_) | ToolMsg::Menu(_) | ToolMsg::Presenter(_) => {
                     Level::Stage
                 }
-                ToolMsg::Learn(LearnMsg::Print(PrintMsg::SaveSheet | PrintMsg::SaveKey)) => Level::Panels,
+                ToolMsg::Learn(LearnMsg::Print(PrintMsg::Save)) => Level::Panels,
                 ToolMsg::Learn(LearnMsg::Practise(_)) => Level::Panels,
                 ToolMsg::Learn(_) | ToolMsg::Task(_) => Level::Lessons,
                 _ => Level::Panels,

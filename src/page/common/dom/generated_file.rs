@@ -18,4 +18,6 @@ pub enum Content {
     Table(Vec<u8>, AttrValue),
     /// An image and its data URL.
     Picture(Blob, AttrValue),
+    /// A zip file, and the name and text of each file in it.
+    Archive(Vec<u8>, Vec<(String, AttrValue)>),
 }

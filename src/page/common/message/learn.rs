@@ -51,8 +51,6 @@ pub enum PrintMsg {
     Questions(usize),
     /// Sets the number of versions.
     Versions(usize),
-    /// Downloads the exam: one file for each version, so that it can be printed on both sides.
-    SaveSheet,
-    /// Downloads the answer key.
-    SaveKey,
+    /// Downloads a new exam, with its answer key.
+    Save,
 }

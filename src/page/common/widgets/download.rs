@@ -14,7 +14,7 @@ use raftglass_text as text;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast as _, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url, Window, window};
-use yew::{Callback, Html, html};
+use yew::{AttrValue, Callback, Html, html};
 
 /// Time for which a download's object URL stays valid, in milliseconds. Safari asks the user before it reads
 /// the file.
@@ -30,12 +30,8 @@ pub fn save(file: File, on: &Callback<Msg>) -> Option<()> {
             options.set_type(mime_type);
             Blob::new_with_str_sequence_and_options(&Array::of1(&JsValue::from_str(text)), &options).ok()?
         }
-        Content::Table(bytes, _) => {
-            let options = BlobPropertyBag::new();
-            options.set_type("text/csv");
-            Blob::new_with_u8_array_sequence_and_options(&Array::of1(&Uint8Array::from(&bytes[..])), &options)
-                .ok()?
-        }
+        Content::Table(bytes, _) => binary_blob(bytes, "text/csv")?,
+        Content::Archive(bytes, _) => binary_blob(bytes, "application/zip")?,
         Content::Picture(blob, _) => blob.clone(),
     };
     let url = Url::create_object_url_with_blob(&blob).ok()?;
@@ -49,6 +45,12 @@ pub fn save(file: File, on: &Callback<Msg>) -> Option<()> {
         on.emit(Msg::Dialog(Some(Dialog::File)));
     }
     Some(())
+}
+
+fn binary_blob(bytes: &[u8], mime_type: &str) -> Option<Blob> {
+    let options = BlobPropertyBag::new();
+    options.set_type(mime_type);
+    Blob::new_with_u8_array_sequence_and_options(&Array::of1(&Uint8Array::from(bytes)), &options).ok()
 }
 
 /// Returns whether downloads are certainly allowed. They are blocked if this frame or an ancestor has a
@@ -93,6 +95,12 @@ impl DownloadFallback {
                                 copied={text::FILE_IS_COPIED} />
                         </>
                     },
+                    Content::Archive(_, files) => html! {
+                        <>
+                            <p>{ text::archive_not_saved(&file.name) }</p>
+                            { for files.iter().map(|(name, content)| archived_file(name, content)) }
+                        </>
+                    },
                     Content::Picture(_, data_url) => html! {
                         <>
                             <p>{ text::picture_not_saved(&file.name) }</p>
@@ -102,5 +110,15 @@ impl DownloadFallback {
                 } }
             </div>
         }
+    }
+}
+
+/// Renders the name and the text of one file of a zip file.
+fn archived_file(name: &str, content: &AttrValue) -> Html {
+    html! {
+        <div class="archived" role="group" aria-label={name.to_owned()}>
+            <b>{ name }</b>
+            <CopyField label={name.to_owned()} text={content} rows=3 copy={text::COPY_FILE} copied={text::FILE_IS_COPIED} />
+        </div>
     }
 }

@@ -7,14 +7,17 @@ use crate::page::common::message::learn::{LearnMsg, PrintMsg};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::download;
 use crate::page::common::widgets::memoized_component::on_event;
+use crate::zip::zip;
+use js_sys::Date;
 use raftglass_exam::{Exam, key, sheet, sheets};
 use raftglass_practice::Seed;
 use raftglass_text::learn::practice_ui as text;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, html};
 
-/// The form for downloading a printable exam. The exam sheet and its answer key share one random seed.
+/// The form for downloading a printable exam.
 pub struct PrintableExam {
+    /// The form's settings. Each download replaces the seed.
     exam: Exam,
     /// Whether the exam has been saved and has questions that are alike.
     repeats: bool,
@@ -22,8 +25,7 @@ pub struct PrintableExam {
 
 impl Default for PrintableExam {
     fn default() -> PrintableExam {
-        let seed = Seed::newest(browser::random::seed().unwrap_or_default());
-        PrintableExam { exam: Exam::new(seed), repeats: false }
+        PrintableExam { exam: Exam::new(Seed::default()), repeats: false }
     }
 }
 
@@ -34,28 +36,24 @@ impl PrintableExam {
         match msg {
             PrintMsg::Questions(questions) => self.exam.questions = questions.clamp(1, Exam::MAX_QUESTIONS),
             PrintMsg::Versions(versions) => self.exam.versions = versions.clamp(1, Exam::MAX_VERSIONS),
-            PrintMsg::SaveSheet | PrintMsg::SaveKey => {}
+            PrintMsg::Save => {}
         }
     }
 
-    /// Handles the form's buttons. This code is loaded with the panels, because lessons do not need it.
-    pub fn save(&mut self, msg: PrintMsg, on: &Callback<Msg>) {
-        let save = |name: &str, text: String| {
-            let content = Content::Text(text.into(), "text/html");
-            if download::save(File { name: name.to_owned(), content }, on).is_none() {
-                on.emit(Msg::Notice(text::NOT_SAVED.to_string()));
-            }
-        };
+    /// Downloads a new exam. Call this only from the panels' chunk: lessons need neither the questions nor
+    /// the zip writer.
+    pub fn save(&mut self, on: &Callback<Msg>) {
+        if self.download(on).is_none() {
+            on.emit(Msg::Notice(text::NOT_SAVED.to_string()));
+        }
+    }
+
+    /// Returns `None` if the browser cannot provide a seed or create the file.
+    fn download(&mut self, on: &Callback<Msg>) -> Option<()> {
+        self.exam.seed = Seed::newest(browser::random::seed()?);
         // This generates all questions, which is too slow for every change of a number.
         self.repeats = self.exam.repeats_questions();
-        match msg {
-            PrintMsg::Questions(_) | PrintMsg::Versions(_) => {}
-            PrintMsg::SaveSheet if self.exam.versions == 1 => save("exam.html", sheet(&self.exam)),
-            PrintMsg::SaveSheet => {
-                sheets(&self.exam).for_each(|(letter, sheet)| save(&format!("exam-{letter}.html"), sheet));
-            }
-            PrintMsg::SaveKey => save("exam-key.html", key(&self.exam)),
-        }
+        download::save(archive(&self.exam, &Date::new_0())?, on)
     }
 
     pub fn view(&self, on: &Callback<Msg>) -> Html {
@@ -77,8 +75,7 @@ impl PrintableExam {
                 <p>
                     { number_field(text::QUESTIONS, self.exam.questions, Exam::MAX_QUESTIONS, PrintMsg::Questions) }
                     { number_field(text::VERSIONS, self.exam.versions, Exam::MAX_VERSIONS, PrintMsg::Versions) }
-                    { Button::new(text::SAVE_SHEET, LearnMsg::Print(PrintMsg::SaveSheet).into()).view(on) }
-                    { Button::new(text::SAVE_KEY, LearnMsg::Print(PrintMsg::SaveKey).into()).view(on) }
+                    { Button::new(text::SAVE_SHEET, LearnMsg::Print(PrintMsg::Save).into()).view(on) }
                 </p>
                 if self.repeats {
                     <p role="alert">{ text::REPEATS }</p>
@@ -86,4 +83,28 @@ impl PrintableExam {
             </details>
         }
     }
+}
+
+/// Packs an exam's key and sheets into one file, because a browser may allow only one download per click. The
+/// key is the only record of the seed, so a sheet without it cannot be graded.
+fn archive(exam: &Exam, now: &Date) -> Option<File> {
+    let name = format!("exam-{}", local_timestamp(now));
+    // The key comes first, so that a user who has to copy the texts cannot overlook it.
+    let mut files = vec![(format!("{name}-key.html"), key(exam))];
+    if exam.versions == 1 {
+        files.push((format!("{name}.html"), sheet(exam)));
+    } else {
+        // Each version has its own file, for double-sided printing.
+        files.extend(sheets(exam).map(|(letter, sheet)| (format!("{name}-{letter}.html"), sheet)));
+    }
+    let bytes = zip(&files, (now.get_time() / 1_000.0) as i64).ok()?;
+    let texts = files.into_iter().map(|(name, text)| (name, text.into())).collect();
+    Some(File { name: format!("{name}.zip"), content: Content::Archive(bytes, texts) })
+}
+
+/// Formats a date and its time of day for a file name: `2027-01-04-093005`.
+fn local_timestamp(date: &Date) -> String {
+    let (year, month, day) = (date.get_full_year(), date.get_month() + 1, date.get_date());
+    let (hours, minutes, seconds) = (date.get_hours(), date.get_minutes(), date.get_seconds());
+    format!("{year}-{month:02}-{day:02}-{hours:02}{minutes:02}{seconds:02}")
 }
