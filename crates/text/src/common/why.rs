@@ -203,7 +203,7 @@ fn ignored(because: Ignored) -> &'static str {
 }
 
 /// Returns the two column headings of the table of values that a server's decision compares, such as “leader”
-/// and “own”.
+/// and “own”. Both are empty if the decision compares nothing.
 pub fn why_sides(decision: &Decision) -> (String, String) {
     let pair = |one: &str, other: &str| (one.to_string(), other.to_string());
     match decision {
@@ -220,7 +220,13 @@ pub fn why_sides(decision: &Decision) -> (String, String) {
             why_sides_of_a_count()
         }
         Decision::Commit { .. } | Decision::WaitForOwnTerm { .. } => pair(t!("is"), t!("against")),
-        _ => pair(t!("was"), t!("becomes")),
+        Decision::Campaign { .. }
+        | Decision::AskBeforeCampaign { .. }
+        | Decision::BackUp { .. }
+        | Decision::ServeRead { .. }
+        | Decision::HandOver { .. }
+        | Decision::KeepLeadership { .. }
+        | Decision::Ignore { .. } => pair("", ""),
     }
 }
 

@@ -5,14 +5,14 @@ use crate::common::sorting::sort_by_numbers;
 use raftglass_raft::{Decision, EntryId, Index, Matched, ServerId, ServerSet, Term, VoteRefusal};
 use raftglass_sim::NotificationKind;
 use raftglass_text::{self as text, Label, Numbering, Rule, why_name as name};
+use std::fmt::Display;
 
-/// A row of the *Why?* card: one comparison that a server made.
+/// A row of the *Why?* card: a comparison that a server made, or a single value.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Compared {
     /// Name of the compared variable, as in the paper.
     pub name: String,
-    /// The first of the two compared values, shown in the left column; see [`text::why_sides`] for the
-    /// headings.
+    /// The single value, or the first of the two compared ones; see [`text::why_sides`] for their headings.
     pub one: String,
     /// The operator between the two values, such as `<`; empty if there is only one value.
     pub sign: &'static str,
@@ -26,7 +26,7 @@ pub struct Compared {
 pub struct Card {
     pub server: ServerId,
     pub rule: Rule,
-    /// The headings of the two columns.
+    /// The headings of the comparisons' two columns.
     pub sides: (String, String),
     pub compared: Vec<Compared>,
     /// The result, as a sentence.
@@ -83,7 +83,17 @@ fn value_row(name: impl ToString, one: impl ToString) -> Compared {
     row(name, one, "", "")
 }
 
+fn change_row<T: Display>(name: &str, from: T, to: T) -> Compared {
+    value_row(name, format!("{from} → {to}"))
+}
+
 impl Compared {
+    /// Returns whether the row compares two values. Only then do the column headings apply to it.
+    #[must_use]
+    pub fn is_comparison(&self) -> bool {
+        !self.sign.is_empty()
+    }
+
     fn decisive(self) -> Compared {
         self.decisive_if(true)
     }
@@ -119,15 +129,17 @@ fn majority_rows(name: Label, servers: ServerSet, majority: usize) -> Vec<Compar
 pub(crate) fn decision_rows(numbering: Numbering, decision: &Decision) -> Vec<Compared> {
     match *decision {
         Decision::Campaign { term, majority, .. } => vec![
-            row("currentTerm", Term(term.0.saturating_sub(1)), "→", term).decisive(),
+            change_row("currentTerm", Term(term.0.saturating_sub(1)), term).decisive(),
             value_row(name::VOTES, format!("0 / {majority}")),
         ],
         Decision::AskBeforeCampaign { term, majority } => {
-            vec![row("currentTerm", term, "=", term), value_row(name::VOTES, format!("0 / {majority}"))]
+            vec![value_row("currentTerm", term), value_row(name::VOTES, format!("0 / {majority}"))]
         }
         Decision::GrantVote { candidate, mine, theirs, voted_for, .. } => {
-            let sign = if voted_for.is_none() { "" } else { "=" };
-            let vote = row("votedFor", candidate, sign, text::why_vote(voted_for));
+            let vote = match voted_for {
+                Some(voted_for) => row("votedFor", candidate, "=", voted_for),
+                None => value_row("votedFor", text::why_vote(None)),
+            };
             [vec![vote], up_to_date_rows(numbering, theirs, mine)].concat()
         }
         Decision::GrantPreVote { mine, theirs, .. } => up_to_date_rows(numbering, theirs, mine),
@@ -161,7 +173,7 @@ pub(crate) fn decision_rows(numbering: Numbering, decision: &Decision) -> Vec<Co
         ],
         Decision::Truncate { from, to, mine, theirs } => vec![
             row(text::why_term_at(from), theirs, "≠", mine).decisive(),
-            row(name::DELETED, "", "", text::why_indexes(from, to)),
+            value_row(name::DELETED, text::why_indexes(from, to)),
         ],
         Decision::RefuseEntries { prev_log, mine, last, .. } => {
             let actual = mine.map_or_else(|| text::why_ends_in(numbering, last), |term| term.to_string());
@@ -174,7 +186,7 @@ pub(crate) fn decision_rows(numbering: Numbering, decision: &Decision) -> Vec<Co
         Decision::BackUp { from, to, prev_log_index, conflict_term, .. } => vec![
             value_row("prevLogIndex", prev_log_index),
             value_row(name::CONFLICT_TERM, text::why_term(conflict_term)),
-            row("nextIndex", from, "→", to).decisive(),
+            change_row("nextIndex", from, to).decisive(),
         ],
         Decision::Commit { from, to, term, current, matched, .. } => {
             commit_rows(matched, from, to, term, current)
@@ -186,8 +198,8 @@ pub(crate) fn decision_rows(numbering: Numbering, decision: &Decision) -> Vec<Co
         ],
         Decision::FollowCommit { from, to, leader_commit, matched } => vec![
             comparison_row("leaderCommit", leader_commit, from).decisive_if(leader_commit <= matched),
-            row(name::LAST_NEW, "", "", matched).decisive_if(leader_commit > matched),
-            row("commitIndex", from, "→", to),
+            value_row(name::LAST_NEW, matched).decisive_if(leader_commit > matched),
+            change_row("commitIndex", from, to),
         ],
     }
 }
@@ -215,13 +227,16 @@ fn commit_rows(matched: Matched, from: Index, to: Index, term: Term, current: Te
     sort_by_numbers(&mut servers, |(server, index)| (u64::MAX - index.0, server.number().into()));
     let majority = matched.majority();
     let match_rows = servers.iter().enumerate().map(|(rank, (server, index))| {
-        let at_majority = rank + 1 == majority;
-        let other = if at_majority { text::why_majority(majority, servers.len()) } else { String::new() };
-        row(format!("matchIndex {server}"), index, "", other).decisive_if(at_majority)
+        let name = format!("matchIndex {server}");
+        if rank + 1 == majority {
+            value_row(name, format!("{index} · {}", text::why_majority(majority, servers.len()))).decisive()
+        } else {
+            value_row(name, index)
+        }
     });
     let rest = [
         row(name::ENTRY_TERM, term, comparison_sign(term, current), current),
-        row("commitIndex", from, "→", to),
+        change_row("commitIndex", from, to),
     ];
     match_rows.chain(rest).collect()
 }
@@ -269,10 +284,10 @@ mod tests {
         let order: Vec<_> =
             card.compared.iter().map(|line| (line.name.as_str(), line.one.as_str())).collect();
         let names = ["S1", "S3", "S4", "S2", "S5"].map(|server| format!("matchIndex {server}"));
-        for (rank, (name, index)) in names.iter().zip(["7", "6", "6", "3", "2"]).enumerate() {
+        for (rank, (name, index)) in names.iter().zip(["7", "6", "6 · majority: 3 of 5", "3", "2"]).enumerate() {
             assert_eq!(order[rank], (name.as_str(), index));
         }
-        assert_eq!(deciding(&card), [("matchIndex S4", "6", "", "majority: 3 of 5")]);
+        assert_eq!(deciding(&card), [("matchIndex S4", "6 · majority: 3 of 5", "", "")]);
     }
 
     #[test]

@@ -21,13 +21,20 @@ pub fn reason(card: &Card) -> Html {
     }
 }
 
-/// Renders the values that a decision compared as a table, with the names of the two sides as column
-/// headings.
-pub fn comparison((one, other): &(String, String), lines: &[Compared]) -> Html {
+/// Renders the values behind a decision. Comparisons have the names of the two `sides` as column headings.
+/// Single values get a separate table, because screen readers apply a column's heading to all cells below it.
+pub fn comparison(sides: &(String, String), lines: &[Compared]) -> Html {
+    let groups = lines.chunk_by(|one, next| one.is_comparison() == next.is_comparison());
+    html! { <div class="why-values">{ for groups.map(|group| table(sides, group)) }</div> }
+}
+
+fn table((one, other): &(String, String), lines: &[Compared]) -> Html {
     html! {
         <table class="why-compared">
-            <caption class="unseen">{ text::COMPARED }</caption>
-            <thead><tr><td></td><th scope="col">{ one }</th><td></td><th scope="col">{ other }</th></tr></thead>
+            if lines.iter().all(Compared::is_comparison) {
+                <caption class="unseen">{ text::COMPARED }</caption>
+                <thead><tr><td></td><th scope="col">{ one }</th><td></td><th scope="col">{ other }</th></tr></thead>
+            }
             <tbody>{ for lines.iter().map(line) }</tbody>
         </table>
     }
@@ -35,8 +42,6 @@ pub fn comparison((one, other): &(String, String), lines: &[Compared]) -> Html {
 
 fn line(line: &Compared) -> Html {
     let Compared { name, one, sign, other, decides } = line;
-    // A value without a counterpart spans the whole row.
-    let single_value = sign.is_empty() && other.is_empty();
     html! {
         <tr class={classes!(decides.then_some("decides"))}>
             <th scope="row">
@@ -45,10 +50,10 @@ fn line(line: &Compared) -> Html {
                     <span class="unseen">{" "}{ text::DECIDED }</span>
                 }
             </th>
-            if single_value {
-                <td colspan="3" class="alone">{ one }</td>
-            } else {
-                <><td>{ one }</td><td class="sign-of">{ *sign }</td><td>{ other }</td></>
+            <td>{ one }</td>
+            if line.is_comparison() {
+                <td class="sign-of">{ *sign }</td>
+                <td>{ other }</td>
             }
         </tr>
     }
