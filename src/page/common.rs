@@ -5,6 +5,7 @@ pub mod cached_view_models;
 pub mod chunks;
 pub mod dom;
 pub mod languages;
+mod layout_repair;
 pub mod message;
 pub mod opening;
 pub mod preferences;

@@ -1,5 +1,6 @@
 //! Stored preferences: theme, speed and panels. An option in the URL takes precedence over the stored value.
 
+use super::layout_repair::repaired;
 use crate::page::common::browser;
 use crate::page::common::browser::host_settings;
 use raftglass_embed::{Layout, Options, Speed, Theme};
@@ -46,7 +47,7 @@ pub fn save_speed(speed: Option<Speed>, options: &Options) {
 
 pub fn layout(options: &Options) -> Layout {
     let stored = || load(PANELS_KEY, options)?.parse().ok();
-    options.panels.or_else(stored).unwrap_or_default()
+    repaired(options.panels.or_else(stored).unwrap_or_default())
 }
 
 /// Returns whether the panels are open at the start. They are if the URL arranges the page, and for a layout

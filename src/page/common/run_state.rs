@@ -1,5 +1,6 @@
 //! The state of the open run that panels and tools may change.
 
+use super::layout_repair::repaired;
 use super::message::{Msg, Selection};
 use crate::page::common::browser::PageSession;
 use raftglass_embed::{Layout, Speed};
@@ -66,7 +67,7 @@ pub struct RunState<'a> {
 
 impl RunState<'_> {
     pub fn open_panels(&mut self, layout: Layout) {
-        (*self.layout, *self.panels_open) = (layout, true);
+        (*self.layout, *self.panels_open) = (repaired(layout), true);
     }
 
     /// Returns the actions on the selection.

@@ -39,6 +39,7 @@ pub const PANELS_ABOUT: Label = label!(
 );
 pub const PLACE_SIDE: Label = label!("Side");
 pub const PLACE_BOTTOM: Label = label!("Bottom");
+pub const PLACE_SHOWN: Label = label!("Shown");
 pub const PLACE_HIDDEN: Label = label!("Hidden");
 pub const PANELS_RESET: Label = label!("Reset");
 pub const DONE: Label = label!("Done");

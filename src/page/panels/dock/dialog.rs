@@ -21,6 +21,10 @@ const PLACEMENTS: [(Option<Dock>, Label); 3] = [
     (None, text::PLACE_HIDDEN),
 ];
 
+/// The logs are on the stage, whichever dock lists them.
+const LOGS_PLACEMENTS: [(Option<Dock>, Label); 2] =
+    [(Some(Dock::Bottom), text::PLACE_SHOWN), (None, text::PLACE_HIDDEN)];
+
 impl Part for PanelsDialog {
     fn view(&self) -> Html {
         let PanelsDialog { layout, on } = self;
@@ -40,8 +44,12 @@ impl Part for PanelsDialog {
 
 impl PanelsDialog {
     fn row(&self, panel: Panel) -> Html {
-        let radio_button = |(dock, label): (Option<Dock>, Label)| {
-            let is_selected = self.layout.place(panel) == dock;
+        let (placements, current) = match panel {
+            Panel::Logs => (&LOGS_PLACEMENTS[..], self.layout.place(panel).and(Some(Dock::Bottom))),
+            _ => (&PLACEMENTS[..], self.layout.place(panel)),
+        };
+        let radio_button = |&(dock, label): &(Option<Dock>, Label)| {
+            let is_selected = current == dock;
             let (on, layout) = (self.on.clone(), self.layout.moving(panel, dock));
             let on_select = move |_: Event| on.emit(Msg::SetLayout(layout));
             html! {
@@ -57,7 +65,7 @@ impl PanelsDialog {
                     <h3>{ panel.title() }</h3>
                     <p class="hint">{ panel.about() }</p>
                 </div>
-                <div class="choice">{ for PLACEMENTS.map(radio_button) }</div>
+                <div class="choice">{ for placements.iter().map(radio_button) }</div>
             </div>
         }
     }
