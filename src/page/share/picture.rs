@@ -13,7 +13,7 @@ use js_sys::encode_uri_component;
 use raftglass_embed::Speed;
 use raftglass_sim::{Micros, ReplayEnd, World};
 use raftglass_text::share::picture as text;
-use raftglass_view::share::picture::{Clip, Picture, picture};
+use raftglass_view::share::picture::{Clip, Picture, Refusal, picture};
 use raftglass_view::timeline::Kind;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{AttrValue, Callback, Event, Html, TargetCast as _, html};
@@ -29,6 +29,7 @@ struct SvgExportOptions {
     cursor: u64,
     /// Start and end of the exported range, in milliseconds of virtual time.
     range: (u64, u64),
+    /// Speed of the animation, unless the range is too long for it.
     speed: Speed,
     preview: Result<Preview, String>,
 }
@@ -164,7 +165,7 @@ fn render_preview(
     speed: Speed,
 ) -> Result<Preview, String> {
     let (from, to) = (Micros::from_millis(from), Micros::from_millis(to));
-    let clip = Clip { from, to, speed, title: None };
+    let clip = Clip { from, to, speed, title: None }.fitted();
     let session = &*run.session;
     let travel = timeline.past_access().travel();
     let replayed = travel.and_then(|travel| {
@@ -181,7 +182,11 @@ fn render_preview(
             (start, world.record().clone())
         }
     };
-    let picture = picture(start, &record, &clip).map_err(|refusal| refusal.message())?;
+    let picture = picture(start, &record, &clip).map_err(|refusal| match refusal {
+        // The refusal's own message suggests a higher speed, which only the CLI has.
+        Refusal::TooLong(_) => text::part_too_long(Clip::max_length()),
+        _ => refusal.message(),
+    })?;
     let data_url = format!("data:image/svg+xml,{}", String::from(encode_uri_component(&picture.svg)));
     Ok(Preview { picture, data_url: data_url.into() })
 }

@@ -45,8 +45,21 @@ impl Clip {
     /// Returns the page's default speed, or the slowest one at which `length` plays within [`MAX_SECONDS`].
     #[must_use]
     pub fn speed_for(length: Micros) -> Speed {
-        let slowest = u32::try_from(length.0.div_ceil(MAX_SECONDS)).ok().and_then(Speed::from_millionths);
-        slowest.unwrap_or(Speed::START).max(Speed::START)
+        slowest_speed(length).unwrap_or(Speed::START).max(Speed::START)
+    }
+
+    /// Returns the clip, sped up as far as it needs to play within [`MAX_SECONDS`]. A clip that is longer than
+    /// [`Clip::max_length`] is unchanged.
+    #[must_use]
+    pub fn fitted(self) -> Clip {
+        let speed = slowest_speed(self.to.since(self.from)).unwrap_or(self.speed).max(self.speed);
+        Clip { speed, ..self }
+    }
+
+    /// Returns the longest virtual time that an animation can show, at the highest speed.
+    #[must_use]
+    pub fn max_length() -> Micros {
+        Micros(MAX_SECONDS * u64::from(Speed::MAX.millionths()))
     }
 
     /// Returns the virtual time of each frame.
@@ -66,4 +79,9 @@ impl Clip {
         }
         Ok((0..=frames).map(|frame| self.from.plus(Micros(frame * speed / FPS)).min(self.to)).collect())
     }
+}
+
+/// Returns the speed at which `length` plays for [`MAX_SECONDS`], or `None` if that is not a valid speed.
+fn slowest_speed(length: Micros) -> Option<Speed> {
+    Speed::from_millionths(u32::try_from(length.0.div_ceil(MAX_SECONDS)).ok()?)
 }
