@@ -16,9 +16,11 @@ pub const PAST: Label = label!("history go back in time travel rewind");
 pub const LEARN: Label = label!("tutorial help course lessons paper");
 pub const INTRODUCTION: Label = label!("tutorial help tour guide first things to try");
 pub const PRACTICE: Label = label!("exam quiz test questions");
+pub const PRINT: Label = label!("print sheets");
 pub const FULL_SCREEN: Label = label!("zoom larger projector");
 pub const KEYS: Label = label!("help hotkeys");
 pub const SAFETY: Label = label!("invariants properties bugs");
+pub const NETWORK: Label = label!("chaos");
 pub const LOGS: Label = label!("state machine entries");
 
 /// Returns the search synonyms of a script command, or an empty string if it has none.

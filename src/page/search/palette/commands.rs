@@ -93,6 +93,7 @@ pub fn all(run: &RunState, has_storyboard: bool) -> Vec<PageCommand> {
         command(challenges::TITLE, "", LearnMsg::ShowTab(LearnTab::Challenges)),
         command(practice_ui::TITLE, "", LearnMsg::Practise(QuestionFilter::default()))
             .synonyms(synonyms::PRACTICE),
+        command(practice_ui::PRINT, "", LearnMsg::ShowTab(LearnTab::Practice)).synonyms(synonyms::PRINT),
         command(AGAIN, "", introduction::restart_msg()).synonyms(synonyms::INTRODUCTION),
         key(presenter::PRESENTER, "P", Command::Present),
         command(presenter::FULL_SCREEN, "", PresenterMsg::Press(Press::FullScreen))
@@ -107,6 +108,7 @@ pub fn all(run: &RunState, has_storyboard: bool) -> Vec<PageCommand> {
         let shown = command(text::show_panel(&panel.title()), "", Msg::ShowPanel(panel));
         match panel {
             Panel::Promises => shown.synonyms(synonyms::SAFETY),
+            Panel::Network => shown.synonyms(synonyms::NETWORK),
             Panel::Logs => shown.synonyms(synonyms::LOGS),
             _ => shown,
         }
