@@ -53,7 +53,7 @@ macro_rules! panels {
 // In the order in which they appear in a dock.
 panels! {
 
-    /// Details of the selection, the latest event, and the legend.
+    /// Details of the selection, and the legend.
     Details {
         word: "details",
         title: text::PANEL_DETAILS,

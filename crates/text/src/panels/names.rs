@@ -3,8 +3,7 @@
 use crate::Label;
 
 pub const PANEL_DETAILS: Label = label!("Details");
-pub const PANEL_DETAILS_ABOUT: Label =
-    label!("The selected server or message, the latest events, and the legend");
+pub const PANEL_DETAILS_ABOUT: Label = label!("The selected server or message, and the legend");
 pub const PANEL_EVENTS: Label = label!("Events");
 pub const PANEL_EVENTS_ABOUT: Label = label!("All events, with the reason for each decision");
 pub const PANEL_CLIENTS: Label = label!("Clients");
