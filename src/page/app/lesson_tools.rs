@@ -210,11 +210,16 @@ impl LessonTools {
         if self.learning.playable().is_some() && run.playback.automatic {
             run.playback.frame_speed = Some(pace::speed(run.session.world(), elapsed_ms));
         }
+        let is_setting_up = self.learning.is_staged() && self.learning.is_fast_forwarding();
         // Lessons and random faults drive only the latest state. The past is replayed as recorded.
         let moved = moved
             || self.host.advance(run, timeline, elapsed_ms)
             || with_task_run(run, timeline, |run| self.learning.advance(run, elapsed_ms))
             || !run.session.is_past() && self.stage.network.advance(run, elapsed_ms);
+        // Nobody sees the setup, in which a script crashes and restarts servers to write their disks.
+        if is_setting_up {
+            self.stage.live_region.skip(run);
+        }
         let (scripted, in_challenge) =
             (self.learning.running_player().is_some(), self.learning.challenge().is_some());
         if !moved && (scripted || in_challenge) {

@@ -40,7 +40,7 @@ pub struct StageTools {
     annotations: Annotations,
     effects: Effects,
     violation: ViolationHighlight,
-    live_region: LiveRegion,
+    pub live_region: LiveRegion,
 }
 
 pub fn create(PanelContext { run, timeline, .. }: &mut PanelContext) -> Box<dyn Tools> {

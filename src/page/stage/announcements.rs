@@ -25,6 +25,11 @@ impl LiveRegion {
         self.speaker.pass(elapsed_ms);
     }
 
+    /// Leaves the run's events so far unannounced.
+    pub fn skip(&mut self, run: &RunState) {
+        self.speaker.skip_to(run.session.world().notification_count());
+    }
+
     /// Announces the stage's `sentence` if it is new. Without one, announces summaries of the events.
     pub fn refresh(&mut self, run: &RunState, journal: &Journal, sentence: Option<&str>) {
         let utterance =

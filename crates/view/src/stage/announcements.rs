@@ -124,6 +124,12 @@ impl Speaker {
         self.since_announcement_ms = 0.0;
     }
 
+    /// Discards the notifications up to the sequence number `now` that have not been announced.
+    pub fn skip_to(&mut self, now: u64) {
+        self.last_notification = now;
+        self.summary = EventSummary::default();
+    }
+
     /// Processes the notifications up to the sequence number `now`, and returns an announcement if one is
     /// due. When playback stops `running`, the pending summary is announced at once; going back in time or
     /// to another branch discards it.
