@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { settled } from "../harness/activity.mjs";
 import { violations } from "../harness/axe.mjs";
 import { advanceUntil } from "../harness/frames.mjs";
 import { openHost } from "../harness/host.mjs";
@@ -31,6 +32,14 @@ test("a question from the address is answered, explained and watched", async (t)
   await button(page, "Watch").click();
   await cluster.until((view) => view.timeUs > timeUs && !view.playing, "the run to show the answer");
   await advanceUntil(card(page).getByText("In the cluster:"));
+});
+
+test("the setup of a question is not announced", async (t) => {
+  const { page, cluster } = await openCluster(t, { query: "?practice=elected-2-71" });
+  await advanceUntil(card(page).getByText("All servers are running"));
+  await cluster.until(({ playing }) => !playing, "the end of the setup");
+  await settled(page);
+  assert.equal(await page.getByRole("log").textContent(), "");
 });
 
 test("the violation that ends a demonstration is reported only by the card", async (t) => {

@@ -302,6 +302,17 @@ mod tests {
     }
 
     #[test]
+    fn own_vote_is_compared_only_if_there_is_one() {
+        let vote = |voted_for| {
+            let (candidate, term, last) = (id(2), Term(5), entry(1, 1));
+            let decision = Decision::GrantVote { candidate, term, mine: last, theirs: last, voted_for };
+            Card::new(id(1), &decision).compared.remove(0)
+        };
+        assert_eq!(vote(None), value_row("votedFor", "none"));
+        assert_eq!(vote(Some(id(2))), row("votedFor", "S2", "=", "S2"));
+    }
+
+    #[test]
     fn entries_are_refused_for_their_term_or_because_the_log_ends() {
         let refuse = |mine: Option<u64>| {
             let (prev_log, last) = (entry(5, 3), entry(mine.map_or(4, |_| 6), 2));

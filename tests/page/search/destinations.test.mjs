@@ -1,0 +1,32 @@
+// Words that lead to a place in the page, without changing the run.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { settled } from "../harness/activity.mjs";
+import { openCluster } from "../harness/open.mjs";
+
+const DESTINATIONS = { print: ".dialog.learn .practice-print", chaos: ".dock.shows-network" };
+
+for (const [word, selector] of Object.entries(DESTINATIONS)) {
+  test(`“${word}” leads to its place, and leaves the run as it is`, async (t) => {
+    const { page, cluster } = await openCluster(t, { query: "?seed=33&paused&at=400" });
+    const before = await cluster.view();
+    await page.keyboard.press("Control+k");
+    const field = page.getByRole("combobox", { name: "Question or command" });
+    await field.fill(word);
+    await settled(page);
+    await field.press("Enter");
+    await settled(page);
+    assert.ok(await page.locator(selector).isVisible());
+    const after = await cluster.view();
+    assert.deepEqual([after.digest, after.timeUs], [before.digest, before.timeUs]);
+  });
+}
+
+test("“exam” still leads to practice questions first", async (t) => {
+  const { page } = await openCluster(t, { query: "?seed=33&paused" });
+  await page.keyboard.press("Control+k");
+  await page.getByRole("combobox", { name: "Question or command" }).fill("exam");
+  await settled(page);
+  assert.match(await page.getByRole("dialog").getByRole("option").first().innerText(), /^Practice/);
+});

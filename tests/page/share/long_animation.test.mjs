@@ -1,0 +1,66 @@
+// An exported animation of a long part plays faster to fit, up to a limit that the dialog names.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { test } from "node:test";
+import { rendered } from "../harness/activity.mjs";
+import { openCluster } from "../harness/open.mjs";
+import { openShare } from "../harness/share.mjs";
+
+const STORY = `raftglass servers=3 seed=7
+elect S1
+propose S1 "set x 5"
+wait 300ms
+crash S1
+wait 700ms
+restart S1
+wait 400ms`;
+/** A run of over five minutes with few events. */
+const LONG = "raftglass servers=3 election-timeout=60..60s heartbeat=30s\nelect S1\nwait 301s";
+
+/**
+ * Opens the dialog at the end of a script. `choose` enters a range in milliseconds, and returns the dialog's status.
+ * @param {import("node:test").TestContext} t
+ * @param {string} script
+ * @param {string} speed
+ */
+async function openExport(t, script, speed) {
+  const query = `?paused&at=end&speed=${speed}&script=${encodeURIComponent(script)}`;
+  const { page } = await openCluster(t, { query, panels: true });
+  await openShare(page);
+  await page.getByRole("button", { name: "Export an animation" }).click();
+  const dialog = page.getByRole("dialog", { name: "Animation" });
+  /** @type {(from: number, to: number) => Promise<string>} */
+  const choose = async (from, to) => {
+    for (const [name, value] of [["to", to], ["From", from]]) {
+      const field = dialog.getByRole("spinbutton", { name, exact: true });
+      await field.fill(String(value));
+      await field.press("Tab");
+      await rendered(page);
+    }
+    return dialog.getByRole("status").innerText();
+  };
+  return { page, dialog, choose };
+}
+
+test("a write, a crash and a restart fit into one animation, and a short part keeps its pace", async (t) => {
+  const { page, dialog, choose } = await openExport(t, STORY, "10");
+  // Each loop ends with a pause of 2 s.
+  assert.match(await choose(0, 1_400), /plays for 32 s$/);
+  const [download] = await Promise.all([page.waitForEvent("download"), dialog.getByRole("button", { name: "Save as SVG" }).click()]);
+  const words = (await readFile(await download.path(), "utf8")).replace(/<[^>]+>/g, "");
+  for (const event of [/set x 5/, /S1 crashes/, /S1 restarts/]) assert.ok(event.test(words), `${event} is missing`);
+  assert.match(await choose(0, 100), /plays for 7 s$/);
+});
+
+test("a slow pace is kept if the part fits, and is otherwise raised only as far as needed", async (t) => {
+  const { choose } = await openExport(t, STORY, "1/1000");
+  assert.match(await choose(0, 5), /plays for 7 s$/);
+  assert.match(await choose(0, 60), /plays for 32 s$/);
+});
+
+test("beyond the limit, the dialog names the longest part, which it does export", async (t) => {
+  const { choose } = await openExport(t, LONG, "10");
+  assert.equal(await choose(0, 300_001), "An animation can show at most 300000 ms of a run. Choose a shorter part.");
+  assert.match(await choose(1, 300_001), /plays for 32 s$/);
+});
