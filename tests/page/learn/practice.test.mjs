@@ -35,7 +35,7 @@ test("a question from the address is answered, explained and watched", async (t)
 });
 
 test("the setup of a question is not announced", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?practice=elected-2-71" });
+  const { page, cluster } = await openCluster(t, { query: "?practice=elected-1-1" });
   await advanceUntil(card(page).getByText("All servers are running"));
   await cluster.until(({ playing }) => !playing, "the end of the setup");
   await settled(page);

@@ -74,7 +74,7 @@ function readCard() {
     headings: texts(row.closest("table"), "th[scope=col]"),
     values: texts(row, "td"),
   }));
-  return { rule: card.querySelector(".why-rule strong").textContent, rows, text: card.textContent };
+  return { rule: card.querySelector(".why-rule strong").textContent, rows };
 }
 
 /**
@@ -84,17 +84,19 @@ function readCard() {
  */
 async function cardsOf(t, script) {
   const query = `?paused&at=end&panels=events;logs&script=${encodeURIComponent(script)}`;
-  const { page } = await openCluster(t, { query });
+  const { page, cluster } = await openCluster(t, { query });
   await page.locator(".why .why-card").waitFor();
   const cards = [await page.evaluate(readCard)];
-  for (;;) {
+  // Both scripts begin with a decision at time 0.
+  while ((await cluster.view()).timeUs > 0) {
+    assert.ok(cards.length < 200, "the first decision is not reached");
     await page.keyboard.press("<");
     await rendered(page);
     const card = await page.evaluate(readCard);
-    if (card.text === cards.at(-1).text) return cards;
     cards.push(card);
     if (card.rule === "Commit by counting replicas") assert.deepEqual(await violations(page, ".why"), []);
   }
+  return cards;
 }
 
 test("each value of each kind of decision stands under a true heading, or under none", async (t) => {

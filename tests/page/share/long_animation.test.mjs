@@ -33,7 +33,7 @@ async function openExport(t, script, speed) {
   /** @type {(from: number, to: number) => Promise<string>} */
   const choose = async (from, to) => {
     for (const [name, value] of [["to", to], ["From", from]]) {
-      const field = dialog.getByRole("spinbutton", { name, exact: true });
+      const field = dialog.getByRole("spinbutton", { name });
       await field.fill(String(value));
       await field.press("Tab");
       await rendered(page);

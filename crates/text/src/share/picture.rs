@@ -33,7 +33,10 @@ pub fn too_long(length: u64, limit: u64) -> String {
 
 /// Returns the dialog's error for a part of a run that is too long at any speed.
 pub fn part_too_long(limit: Micros) -> String {
-    t!("An animation can show at most {longest} of a run. Choose a shorter part.", longest = milliseconds(limit.0))
+    t!(
+        "An animation can show at most {longest} of a run. Choose a shorter part.",
+        longest = milliseconds(limit.0)
+    )
 }
 
 /// Returns the error for a run that cannot be replayed to draw its animated SVG.

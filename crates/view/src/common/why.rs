@@ -284,7 +284,9 @@ mod tests {
         let order: Vec<_> =
             card.compared.iter().map(|line| (line.name.as_str(), line.one.as_str())).collect();
         let names = ["S1", "S3", "S4", "S2", "S5"].map(|server| format!("matchIndex {server}"));
-        for (rank, (name, index)) in names.iter().zip(["7", "6", "6 · majority: 3 of 5", "3", "2"]).enumerate() {
+        for (rank, (name, index)) in
+            names.iter().zip(["7", "6", "6 · majority: 3 of 5", "3", "2"]).enumerate()
+        {
             assert_eq!(order[rank], (name.as_str(), index));
         }
         assert_eq!(deciding(&card), [("matchIndex S4", "6 · majority: 3 of 5", "", "")]);
