@@ -16,6 +16,8 @@ pub struct LiveRegion {
     speaker: Speaker,
     /// The stage's sentence at the last refresh.
     sentence: Option<String>,
+    /// Whether the sentence of the next refresh is about skipped events.
+    skips_sentence: bool,
     announcement: AttrValue,
 }
 
@@ -28,12 +30,16 @@ impl LiveRegion {
     /// Leaves the run's events so far unannounced.
     pub fn skip(&mut self, run: &RunState) {
         self.speaker.skip_to(run.session.world().notification_count());
+        self.skips_sentence = true;
     }
 
     /// Announces the stage's `sentence` if it is new. Without one, announces summaries of the events.
     pub fn refresh(&mut self, run: &RunState, journal: &Journal, sentence: Option<&str>) {
         let utterance =
             self.speaker.speak(run.playback.playing, journal, run.session.world().notification_count());
+        if std::mem::take(&mut self.skips_sentence) {
+            self.sentence = sentence.map(str::to_owned);
+        }
         let before = std::mem::replace(&mut self.sentence, sentence.map(str::to_owned));
         match (utterance, sentence) {
             // When quick playback pauses, its last events are still summarized.
