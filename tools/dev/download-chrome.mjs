@@ -6,6 +6,16 @@
 
 import { BrowserPlatform, detectBrowserPlatform, install, resolveBuildId } from "@puppeteer/browsers";
 
+/** Makes proxy-agent read the environment as curl does: a proxy speaks HTTP by default, and an exception covers its subdomains. */
+function normalizeProxyVariables() {
+  for (const [name, value] of Object.entries(process.env)) {
+    if (!value) continue;
+    if (/^(https?|all)_proxy$/i.test(name) && !value.includes("://")) process.env[name] = `http://${value}`;
+    if (/^no_proxy$/i.test(name)) process.env[name] = value.replace(/(?<=^|[\s,])\w[^\s,]*/g, "$&,.$&");
+  }
+}
+
+normalizeProxyVariables();
 const [part, version, cacheDir] = process.argv.slice(2);
 const browser = /** @type {import("@puppeteer/browsers").Browser} */ (part);
 const baseUrl = process.env.RAFTGLASS_CHROME_MIRROR || undefined;

@@ -2,7 +2,8 @@
 # shellcheck shell=bash
 
 # Without this, bash continues after Ctrl-C if the interrupted program exits by itself, and takes that for a failure.
-trap 'exit 130' INT
+# Dying by the signal also stops a calling script.
+trap 'trap - INT; kill -INT $$' INT
 
 say() {
   printf '\033[1m==>\033[0m %s\n' "$*" | plain_unless_terminal 1

@@ -85,7 +85,11 @@ add_wasm_target() {
 
 # Whether `rustup target add` changes the rustc on the PATH. Homebrew's, for example, often comes before rustup's.
 is_rustups_rustc() {
-  has rustup && [ "$(rustc --print sysroot 2>/dev/null)/bin/rustc" -ef "$(rustup which rustc 2>/dev/null)" ]
+  local sysroot
+  has rustup || return 1
+  # rustup's fails if no toolchain can be installed.
+  sysroot=$(rustc --print sysroot 2>/dev/null) || return 0
+  [ "$sysroot/bin/rustc" -ef "$(rustup which rustc 2>/dev/null)" ]
 }
 
 give_up_without_wasm() {

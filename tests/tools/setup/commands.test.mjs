@@ -82,7 +82,7 @@ test("one page test runs after the build, with only the tools that it needs", as
   const [paused, mkdocs] = ["tests/page/stage/paused.test.mjs", "./tests/page/embedding/figure_mkdocs.test.mjs"];
   assert.deepEqual((await runPageTests(t, `test_page_files ${paused}`)).calls, ["run_build", paused]);
   assert.deepEqual((await runPageTests(t, `test_page_files ${mkdocs}`)).calls, ["need_pdftotext", "need_venv", "run_build", "need_mkdocs", mkdocs]);
-  for (const words of ["tests/page/stage/typo.test.mjs", "tests/page/stage", `native ${paused}`]) {
+  for (const words of ["tests/page/stage/typo.test.mjs", "tests/page/stage", "paused.test.mjs", `native ${paused}`]) {
     const { status, output } = await new Machine(t).run(`./dev test ${words}`);
     assert.equal(status, 1);
     assert.match(output, /is no page test/);

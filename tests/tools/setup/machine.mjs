@@ -60,8 +60,8 @@ export class Machine {
       output += chunk;
       if (!hasMatched && pattern.test(output)) process.kill(-shell.pid, "SIGINT");
     });
-    const [status] = await once(shell, "close");
-    return { status, output };
+    const [, signal] = await once(shell, "close");
+    return { signal, output };
   }
 
   #options(variables) {

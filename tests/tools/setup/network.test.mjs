@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readdirSync, rmSync } from "node:fs";
+import { readdirSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { connect } from "node:net";
 import { test } from "node:test";
@@ -74,6 +74,21 @@ test("a tool and Chrome are requested through HTTPS_PROXY, and its refusal is sh
   assert.deepEqual(new Set(proxy.tunnels), new Set(["downloads.invalid:443"]));
 });
 
+test("Chrome's download reads a proxy without a scheme, and an exception's subdomains, as curl does", async (t) => {
+  const proxy = await serve(t);
+  const download = "download_chromium_part CHROMIUM chrome 156.0.1.2";
+  const variables = { https_proxy: `127.0.0.1:${proxy.port}`, RAFTGLASS_CHROME_MIRROR: "https://mirror.downloads.invalid" };
+  await new Machine(t).run(download, variables);
+  assert.deepEqual(new Set(proxy.tunnels.splice(0)), new Set(["mirror.downloads.invalid:443"]));
+
+  const machine = new Machine(t);
+  const hosts = machine.path("hosts.cjs");
+  writeFileSync(hosts, 'require("node:dns").lookup = (name, _, done) => done(new Error(`direct to ${name}`));');
+  const { output } = await machine.run(download, { ...variables, NO_PROXY: "a.invalid, downloads.invalid", NODE_OPTIONS: `--require "${hosts}"` });
+  assert.match(output, /direct to mirror.downloads.invalid/);
+  assert.deepEqual(proxy.tunnels, []);
+});
+
 test("each download is announced, and a failed one shows its cause", async (t) => {
   for (const [answer, cause] of [
     [(_, response) => response.writeHead(503).end(), /^==> The download failed: curl: .*503/m],
@@ -108,14 +123,16 @@ for (const [program, commands] of [
   ["curl", INSTALL_TRUNK],
   ["rustup", "is_rustups_rustc() { :; }; add_wasm_target || :"],
   ["npm", "has_node_modules() { return 1; }; FAILED_LOCK=~/.cache/raftglass/failed; try_page_modules"],
+  ["tester", "need_rust() { :; }; run_other() { tester; }; CARGO_TARGET_DIR=~/target; round no other other"],
 ]) {
   test(`Ctrl-C in ${program} stops \`${commands.split("; ").at(-1)}\`, and is not remembered`, async (t) => {
     const machine = machineWithCargo(t);
     rmSync(machine.path("bin/curl"));
     machine.program(program, WAITS);
     const script = `exec 4>&1; need_cache; ${commands}; echo continued`;
-    const { status, output } = await machine.interrupt(script, /waiting/, { RAFTGLASS_RELEASES: "https://downloads.invalid" });
-    assert.deepEqual([status, machine.calls], [130, []], output);
+    const { signal, output } = await machine.interrupt(script, /waiting/, { RAFTGLASS_RELEASES: "https://downloads.invalid" });
+    // A calling script or loop stops only if the command dies by the signal.
+    assert.deepEqual([signal, machine.calls], ["SIGINT", []], output);
     assert.deepEqual(readdirSync(machine.path(".cache/raftglass")).filter((name) => /failed|lock/.test(name)), []);
   });
 }

@@ -61,6 +61,15 @@ test("a rustc that is not rustup's is named, with the remedy", async (t) => {
   }
 });
 
+test("rustup without a toolchain shows its own error", async (t) => {
+  const machine = withoutTarget(t);
+  machine.program("rustc", "exit 1");
+  rmSync(machine.path("bin/apt-get"));
+  const { output } = await machine.run("need_wasm");
+  assert.match(output, /could not download file/);
+  assert.doesNotMatch(output, /not rustup's/);
+});
+
 test("a failed installation releases its lock", async (t) => {
   const machine = new Machine(t);
   const { status, output } = await machine.run("with_lock tool give_up 'No space.'");
