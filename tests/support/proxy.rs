@@ -52,7 +52,7 @@ impl Proxy {
             is_closed: AtomicBool::new(false),
         });
         let thread_state = state.clone();
-        let accepting = thread::spawn(move || {
+        let accepting = thread::Builder::new().name("proxy".into()).spawn(move || {
             for stream in listener.incoming().flatten() {
                 if thread_state.is_closed.load(Ordering::SeqCst) {
                     break;
@@ -61,7 +61,7 @@ impl Proxy {
                 let _ = connect(&thread_state, stream);
             }
         });
-        Proxy { address, state, listener_to_close: Some(accepting) }
+        Proxy { address, state, listener_to_close: Some(accepting.expect("a thread")) }
     }
 
     /// Sets the address to which new connections are forwarded.
