@@ -6,6 +6,7 @@ mod host;
 mod overload;
 mod random_faults;
 mod stop;
+mod survey;
 mod table;
 mod workload;
 

@@ -1,6 +1,6 @@
 //! Real handles, drivers and nodes on virtual time. Only the threads, the network and the disks are simulated.
 
-use super::host::{CHEAP, Links, RUN_TIME, Recorder, VirtualHost, now, set_now};
+use super::host::{Links, RUN_TIME, Recorder, VirtualHost, command, now, set_now};
 use crate::handle::driver::Driver;
 use crate::handle::server::{Event, Server};
 use crate::handle::shared::Shared;
@@ -171,20 +171,24 @@ impl Cluster {
     }
 
     pub(super) fn propose(&mut self, at: usize, count: usize) {
-        self.propose_filled(at, count, b'x');
+        self.propose_commands(at, count, None);
     }
 
     /// Proposes commands for which the state machine needs no time.
     pub(super) fn propose_cheap(&mut self, at: usize, count: usize) {
-        self.propose_filled(at, count, CHEAP);
+        self.propose_timed(at, count, Duration::ZERO);
     }
 
-    fn propose_filled(&mut self, at: usize, count: usize, filler: u8) {
+    /// Proposes commands for each of which the state machine needs `run_time`.
+    pub(super) fn propose_timed(&mut self, at: usize, count: usize, run_time: Duration) {
+        self.propose_commands(at, count, Some(run_time));
+    }
+
+    fn propose_commands(&mut self, at: usize, count: usize, run_time: Option<Duration>) {
         set_now(self.now);
-        let mut command = vec![filler; self.command_bytes];
         for _ in 0..count {
             let value = self.history.len() as u64;
-            command[..8].copy_from_slice(&value.to_le_bytes());
+            let command = command(value, self.command_bytes, run_time);
             self.track(at, Some(value), self.handle(at).propose(&command));
         }
     }

@@ -30,8 +30,19 @@ fn up_to(max: Duration, random: &mut Pcg32) -> Duration {
     Duration::from_micros(random.next_u64() % (max.as_micros() as u64 + 1))
 }
 
-/// The byte after the number of a command that takes no time, whatever `RUN_TIME` is.
-pub(super) const CHEAP: u8 = b'c';
+/// The byte after the number of a command that does not take `RUN_TIME`. Its own time follows, in microseconds.
+const HAS_RUN_TIME: u8 = b't';
+
+/// Returns a command of `bytes` for a [`Recorder`]. Without a `run_time`, it takes `RUN_TIME`.
+pub(super) fn command(number: u64, bytes: usize, run_time: Option<Duration>) -> Vec<u8> {
+    let mut command = vec![b'x'; bytes];
+    command[..8].copy_from_slice(&number.to_le_bytes());
+    if let Some(time) = run_time {
+        command[8] = HAS_RUN_TIME;
+        command[9..13].copy_from_slice(&(time.as_micros() as u32).to_le_bytes());
+    }
+    command
+}
 
 /// Records the number at the start of each command, and answers with the count of commands.
 #[derive(Default)]
@@ -43,10 +54,15 @@ impl StateMachine for Recorder {
     type Answer = usize;
 
     fn run(&mut self, command: &[u8]) -> usize {
-        if command.get(8) != Some(&CHEAP) {
-            set_now(now() + RUN_TIME.get());
-        }
-        self.values.push(u64::from_le_bytes(*command.first_chunk().unwrap()));
+        let (number, rest) = command.split_first_chunk().unwrap();
+        let run_time = match rest {
+            [HAS_RUN_TIME, time @ ..] => {
+                Duration::from_micros(u32::from_le_bytes(*time.first_chunk().unwrap()).into())
+            }
+            _ => RUN_TIME.get(),
+        };
+        set_now(now() + run_time);
+        self.values.push(u64::from_le_bytes(*number));
         self.values.len()
     }
 }

@@ -81,15 +81,26 @@ impl Setup {
         self.bottleneck.apply_to(&mut cluster);
         cluster.links.latency = self.round_trip / 2;
         if self.has_limits {
-            cluster.config.max_queue_time = Some(self.deadline / 2);
-            cluster.config.max_queued_bytes = Some(16 << 20);
+            limit_queue(&mut cluster, self.deadline);
         }
-        let leader = cluster.start_all();
-        cluster.propose_cheap(leader, 1);
-        cluster.settle();
-        cluster.run(2 * SECOND);
+        let leader = warm_up(&mut cluster);
         (cluster, leader)
     }
+}
+
+/// Sets the limits that the guide recommends for callers with this deadline.
+pub(super) fn limit_queue(cluster: &mut Cluster, deadline: Duration) {
+    cluster.config.max_queue_time = Some(deadline / 2);
+    cluster.config.max_queued_bytes = Some(16 << 20);
+}
+
+/// Starts the servers, and lets them answer one command and become idle. Returns the leader.
+pub(super) fn warm_up(cluster: &mut Cluster) -> usize {
+    let leader = cluster.start_all();
+    cluster.propose_cheap(leader, 1);
+    cluster.settle();
+    cluster.run(2 * SECOND);
+    leader
 }
 
 /// Proposes `rate` commands per second, evenly, for `time`.
@@ -101,6 +112,32 @@ pub(super) fn offer_steadily(cluster: &mut Cluster, leader: usize, rate: usize, 
         proposed = due;
         cluster.run(5 * MILLISECOND);
     }
+}
+
+/// Callers that each wait for the result of one command before they propose the next.
+pub(super) struct Callers {
+    /// The position of each caller's latest command in the history.
+    latest: Vec<Option<usize>>,
+}
+
+impl Callers {
+    pub(super) fn new(count: usize) -> Callers {
+        Callers { latest: vec![None; count] }
+    }
+
+    /// Proposes a command of `run_time` for each caller that is not waiting.
+    pub(super) fn propose(&mut self, cluster: &mut Cluster, leader: usize, run_time: Duration) {
+        for latest in &mut self.latest {
+            if latest.is_none_or(|position| has_result(&cluster.history[position])) {
+                *latest = Some(cluster.history.len());
+                cluster.propose_timed(leader, 1, run_time);
+            }
+        }
+    }
+}
+
+pub(super) fn has_result(operation: &Operation) -> bool {
+    operation.returned != u64::MAX
 }
 
 /// The results that callers got during some time.
