@@ -3,6 +3,7 @@
 mod cluster;
 mod deadlines;
 mod host;
+mod other_clients;
 mod overload;
 mod random_faults;
 mod stop;

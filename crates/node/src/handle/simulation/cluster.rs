@@ -1,6 +1,7 @@
 //! Real handles, drivers and nodes on virtual time. Only the threads, the network and the disks are simulated.
 
 use super::host::{Links, RUN_TIME, Recorder, VirtualHost, command, now, set_now};
+use super::other_clients::OtherClients;
 use crate::handle::driver::Driver;
 use crate::handle::server::{Event, Server};
 use crate::handle::shared::Shared;
@@ -64,6 +65,7 @@ pub(super) struct Cluster {
     /// Time that the state machine takes for a command.
     pub(super) run_time: Duration,
     pub(super) command_bytes: usize,
+    pub(super) other_clients: Option<OtherClients>,
     pub(super) now: Duration,
     pub(super) history: Vec<Operation>,
     /// The error of each operation that has failed.
@@ -91,6 +93,7 @@ impl Cluster {
             flush_time_per_byte: Duration::ZERO,
             run_time: Duration::ZERO,
             command_bytes: 100,
+            other_clients: None,
             now: Duration::ZERO,
             history: Vec::new(),
             errors: Vec::new(),
@@ -306,6 +309,9 @@ impl Cluster {
             let count = process.events.len().min(MAX_EVENTS_PER_TURN);
             process.server.receive(process.events.drain(..count)).unwrap();
             has_stopped = process.server.turn(&mut process.driver).unwrap().is_break();
+            if let Some(clients) = &mut self.other_clients {
+                clients.propose(&mut process.server);
+            }
             process.busy_until = now();
             process.next_turn = now() + process.server.sleep_duration(&process.driver);
         }

@@ -1,6 +1,7 @@
 //! Callers' deadlines under a steady load, wherever the bottleneck is.
 
 use super::cluster::Cluster;
+use super::other_clients::OtherClients;
 use super::workload::{Bottleneck, MEASURED, Results, Setup, WARM_UP, offer_steadily};
 use super::{MILLISECOND, SECOND};
 use std::time::Duration;
@@ -42,6 +43,20 @@ fn deadlines_hold_when_the_disks_and_the_state_machine_are_equally_slow() {
     cluster.run_time = cluster.flush_time_per_entry;
     offer_steadily(&mut cluster, leader, 500, WARM_UP);
     assert_deadlines_hold(&mut cluster, leader, 500, 250);
+}
+
+#[test]
+fn deadlines_hold_at_every_bottleneck_beside_a_light_client() {
+    for bottleneck in Bottleneck::ALL {
+        for round_trip_ms in [0, 70] {
+            println!("{bottleneck:?}, {round_trip_ms} ms");
+            let (mut cluster, leader) = Setup::guide(bottleneck, round_trip_ms).start();
+            cluster.other_clients = Some(OtherClients::new(1, Duration::ZERO));
+            let capacity = bottleneck.capacity();
+            offer_steadily(&mut cluster, leader, 2 * capacity, WARM_UP);
+            assert_deadlines_hold(&mut cluster, leader, 2 * capacity, capacity);
+        }
+    }
 }
 
 #[test]
