@@ -5,9 +5,12 @@
 //! three limits applies:
 //!
 //! * An estimate of how many commands the state machine runs within the budget.
-//! * A window, because the latest commands may say little about the next ones. It grows with each answer that
-//!   shows room for more, and shrinks while it is not used.
+//! * A window, because the latest commands may say little about the next ones. It doubles in each round trip
+//!   whose answers show room for more, grows faster only if the round trips are long, and shrinks while it is not used.
 //! * With `max_queue_time`, once answers are late: the measured throughput. This covers the disks and the network.
+//!
+//! No limit can foresee a command's cost. Where aims conflict, their order is: no unknown outcome at a stop, few late
+//! answers, few refusals, and a fast burst.
 
 mod latency;
 
@@ -26,9 +29,9 @@ const MAX_LOGGED: usize = 2048;
 /// The window of an idle server. A burst of this size needs one round trip.
 const MIN_WINDOW: usize = 16;
 
-/// The factor by which the window grows in a round trip. It is the least with which the third one takes all 1,024
-/// commands that may be uncommitted. A larger one would log more commands that only seemed cheap.
-const GROWTH: usize = 8;
+/// The largest factor by which the window grows in a round trip. It is the least with which the third one can take
+/// all 1,024 commands that may be uncommitted. A larger one would log more commands that only seemed cheap.
+const MAX_GROWTH: usize = 8;
 
 /// A number of commands, and the time that they took.
 #[derive(Clone, Copy, Default)]
@@ -168,14 +171,19 @@ impl Admission {
 
     /// Returns the size to which the window should grow after a number of answers that took `latency`.
     fn wanted_window(&self, answers: usize, latency: Duration, open: OpenCommands, now: Duration) -> usize {
+        let doubled = self.window + answers;
         let Some(drain_end) = self.drain_end else {
-            let needed = (2 * self.peak).max(open.total());
-            return needed.min(self.window + (GROWTH - 1) * answers);
+            // The next commands may be slower than the answered ones. So the window more than doubles only as far as
+            // the round trips of the open commands would otherwise exceed the budget.
+            let pace = Sample { commands: open.total(), time: self.budget };
+            let per_round_trip = pace.commands_within(self.latency.shortest());
+            let for_distance = per_round_trip.min(self.window + (MAX_GROWTH - 1) * answers);
+            return doubled.min(2 * self.peak).max(for_distance);
         };
         // A stop cannot wait for commands that only seemed cheap. So its window at most doubles, and only as far as
         // the open commands need to finish with as much time to spare.
         let pace = Sample { commands: open.total(), time: drain_end.saturating_sub(now) / 2 };
-        pace.commands_within(latency).min(self.window + answers)
+        pace.commands_within(latency).min(doubled)
     }
 
     /// Notes that no command is open. A late answer then no longer limits the next burst, except by the window.

@@ -60,6 +60,17 @@ fn deadlines_hold_at_every_bottleneck_beside_a_light_client() {
 }
 
 #[test]
+fn job_that_begins_with_cheap_commands_has_few_late_answers() {
+    let setup = Setup::guide(Bottleneck::Machine, 0);
+    let (mut cluster, leader) = setup.start();
+    cluster.propose_cheap(leader, 150);
+    cluster.propose(leader, 1000);
+    let time = cluster.settle();
+    let late = Results::of(&cluster.history, setup.deadline).late;
+    assert!(late < 100 && time < 3 * SECOND, "{late} answers were late, the last after {time:?}");
+}
+
+#[test]
 fn lasting_overload_is_not_mistaken_for_distance() {
     let (mut cluster, leader) = Setup::guide(Bottleneck::DiskEntries, 70).start();
     offer_steadily(&mut cluster, leader, 500, 120 * SECOND);

@@ -215,13 +215,13 @@ fn burst(cluster: &mut Cluster, leader: usize, count: usize) -> Duration {
 }
 
 #[test]
-fn cheap_burst_takes_three_round_trips() {
+fn cheap_burst_takes_at_most_five_round_trips() {
     let short_deadline = Setup { deadline: SECOND / 2, ..Setup::guide(Bottleneck::None, 70) };
-    for setup in [Setup::without_limits(Bottleneck::None, 70), short_deadline] {
+    for (setup, round_trips) in [(Setup::without_limits(Bottleneck::None, 70), 5), (short_deadline, 4)] {
         let (mut cluster, leader) = setup.start();
         for _ in 0..3 {
             let time = burst(&mut cluster, leader, 1000);
-            assert!(time < setup.round_trip * 7 / 2, "{time:?} with {setup:?}");
+            assert!(time < round_trips * setup.round_trip + setup.round_trip / 2, "{time:?} with {setup:?}");
             assert_eq!(cluster.errors.first(), None);
             cluster.run(2 * SECOND);
         }
@@ -229,8 +229,8 @@ fn cheap_burst_takes_three_round_trips() {
 }
 
 #[test]
-fn slow_commands_after_cheap_ones_are_logged_at_most_eightfold() {
-    for cheap in [1, 4, 16, 50] {
+fn in_a_nearby_cluster_each_cheap_command_admits_at_most_one_slow_one() {
+    for cheap in [1, 4, 16, 50, 150] {
         let (mut cluster, leader) = Setup::without_limits(Bottleneck::Machine, 0).start();
         cluster.propose_cheap(leader, cheap);
         cluster.propose(leader, 1000);
@@ -238,7 +238,7 @@ fn slow_commands_after_cheap_ones_are_logged_at_most_eightfold() {
             cluster.run(10 * MILLISECOND);
             let backlog = cluster.handle(leader).status().backlog as usize;
             // The state machine runs 50 slow commands within its budget.
-            assert!(backlog <= 50 + 8 * cheap, "{backlog} entries after {cheap} cheap commands");
+            assert!(backlog <= 50 + cheap, "{backlog} entries after {cheap} cheap commands");
         }
     }
 }

@@ -1,9 +1,10 @@
 //! A graceful stop with queued commands.
 
 use super::cluster::Cluster;
-use super::workload::{Bottleneck, Setup, Stop};
+use super::workload::{Bottleneck, Callers, Setup, Stop};
 use super::{MILLISECOND, SECOND};
 use crate::handle::Error;
+use std::time::Duration;
 
 #[test]
 fn stop_executes_the_cheap_commands_that_preceded_it() {
@@ -89,6 +90,22 @@ fn stop_is_not_misled_by_cheap_commands_before_slow_ones() {
         let Stop { results, has_handed_over, .. } = Stop::run(&mut cluster, leader);
         assert_eq!((results.unknown, has_handed_over), (0, true), "{cheap} cheap commands");
         assert!(results.in_time > cheap);
+    }
+}
+
+#[test]
+fn stop_during_a_job_beside_callers_answers_what_it_logs_and_hands_over() {
+    for pause_ms in [10, 100, 300] {
+        let (mut cluster, leader) = Setup::without_limits(Bottleneck::Machine, 0).start();
+        let mut callers = Callers::new(16);
+        for _ in 0..1200 {
+            cluster.run(MILLISECOND);
+            callers.propose(&mut cluster, leader, Duration::ZERO);
+        }
+        cluster.propose(leader, 300);
+        cluster.run(pause_ms * MILLISECOND);
+        let Stop { results, has_handed_over, .. } = Stop::run(&mut cluster, leader);
+        assert_eq!((results.unknown, has_handed_over), (0, true), "stop after {pause_ms} ms");
     }
 }
 
