@@ -117,7 +117,9 @@ impl Admission {
         if time <= answer.time || estimate <= logged {
             return 0;
         }
-        self.limit().min(estimate).min(answer.commands_within(time))
+        // Other clients' entries may be cheaper than the handles' commands, so a stop does not count them.
+        let measured = Sample { commands: answer.commands, time: answer.time };
+        self.limit().min(estimate).min(measured.commands_within(time))
     }
 
     /// Notes that a stop logs commands until `drain_end`.
@@ -135,9 +137,10 @@ impl Admission {
         }
     }
 
-    /// Notes that a number of commands were logged, after which `logged` are unanswered.
-    pub(super) fn record_batch(&mut self, commands: usize, logged: usize, now: Duration) {
-        self.latency.record_batch(commands, logged, now);
+    /// Notes that a number of commands were logged, after which `logged` are unanswered, and `unapplied` entries of
+    /// any client are in the log.
+    pub(super) fn record_batch(&mut self, commands: usize, logged: usize, unapplied: usize, now: Duration) {
+        self.latency.record_batch(commands, logged, unapplied, now);
     }
 
     /// Records a turn that took `time` to answer a number of commands, and left others `open`.
@@ -152,15 +155,17 @@ impl Admission {
         self.update_estimate(turn);
         self.latency.record_answer(open.logged, now);
         let Some(answer) = self.latency.latest() else { return };
+        // Logging fewer commands does not shorten the wait for other clients' entries, so those count as throughput.
+        let throughput = Sample { commands: answer.entries, time: answer.time };
         // Distance delays each command equally, so only the rest of the latency is a reason to log fewer.
         let distance = self.latency.shortest();
-        let wait = Sample { time: answer.time - distance, ..answer };
+        let wait = Sample { time: answer.time - distance, ..throughput };
 
         let affordable = turn.commands_within(self.budget).min(wait.commands_within(self.budget));
         let wanted = self.wanted_window(commands, answer.time, open, now);
         self.window = self.window.max(wanted.min(affordable));
 
-        let measured = answer.commands_within(distance.saturating_add(self.budget));
+        let measured = throughput.commands_within(distance.saturating_add(self.budget));
         self.overload_limit = match self.overload_limit {
             // A command that was logged near the end of a long flush makes the disk look faster than it is.
             Some(limit) if open.queued > 0 => Some(measured.min(limit + commands)),

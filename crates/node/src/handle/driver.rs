@@ -271,7 +271,9 @@ impl<M: StateMachine> Driver<M> {
                 if batch.is_empty() {
                     return;
                 }
-                self.admission.record_batch(batch.len(), logged, (self.shared.clock)());
+                let earlier = node.raft().log().last_index().0.saturating_sub(node.raft().last_applied().0);
+                let unapplied = earlier as usize + batch.len();
+                self.admission.record_batch(batch.len(), logged, unapplied, (self.shared.clock)());
                 let mut bytes = Vec::new();
                 node.propose_all(batch.into_iter().map(|(command, ticket)| {
                     tag.serial += 1;

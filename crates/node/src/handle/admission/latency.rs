@@ -1,6 +1,6 @@
 //! Measures the time from logging a command to its answer, and how much of it is only distance.
 
-use super::{MIN_LOGGED, Sample};
+use super::MIN_LOGGED;
 use std::collections::VecDeque;
 use std::time::Duration;
 
@@ -11,6 +11,18 @@ struct Batch {
     end: u64,
     /// The number of unanswered commands at that time, including this batch.
     depth: usize,
+    /// The number of other entries that were not applied at that time, such as the commands of TCP clients.
+    other_entries: usize,
+}
+
+/// The time from logging a command to its answer, and the entries that it has waited for.
+#[derive(Clone, Copy)]
+pub(super) struct Answer {
+    pub(super) time: Duration,
+    /// The handles' commands, including the answered one.
+    pub(super) commands: usize,
+    /// All entries, whoever proposed them.
+    pub(super) entries: usize,
 }
 
 /// The latency of the latest answer, and the shortest recent one.
@@ -22,8 +34,7 @@ pub(super) struct Latency {
     /// The batches that have unanswered commands.
     batches: VecDeque<Batch>,
     total_logged: u64,
-    /// The commands that the latest answer has waited for, including its own, and the time that they took.
-    latest: Option<Sample>,
+    latest: Option<Answer>,
     period_start: Duration,
     shortest_in_period: Duration,
     shortest_in_previous_period: Duration,
@@ -41,11 +52,17 @@ impl Latency {
         }
     }
 
-    /// Notes that a number of commands were logged, after which `logged` are unanswered.
-    pub(super) fn record_batch(&mut self, commands: usize, logged: usize, now: Duration) {
+    /// Notes that a number of commands were logged, after which `logged` are unanswered, and `unapplied` entries of
+    /// any client are in the log.
+    pub(super) fn record_batch(&mut self, commands: usize, logged: usize, unapplied: usize, now: Duration) {
         self.total_logged += commands as u64;
         self.forget_batches_before(self.total_logged - logged as u64);
-        self.batches.push_back(Batch { logged_at: now, end: self.total_logged, depth: logged });
+        self.batches.push_back(Batch {
+            logged_at: now,
+            end: self.total_logged,
+            depth: logged,
+            other_entries: unapplied.saturating_sub(logged),
+        });
     }
 
     /// Measures the latest answer, after which `logged` commands are unanswered.
@@ -56,7 +73,8 @@ impl Latency {
         let Some(batch) = self.batches.front() else { return };
         let time = now.saturating_sub(batch.logged_at);
         let rest_of_batch = (batch.end - answered) as usize;
-        self.latest = Some(Sample { commands: batch.depth.saturating_sub(rest_of_batch), time });
+        let commands = batch.depth.saturating_sub(rest_of_batch);
+        self.latest = Some(Answer { time, commands, entries: commands + batch.other_entries });
 
         if batch.depth <= MIN_LOGGED && batch.logged_at >= self.period_start {
             self.period_start = now;
@@ -72,7 +90,7 @@ impl Latency {
         }
     }
 
-    pub(super) fn latest(&self) -> Option<Sample> {
+    pub(super) fn latest(&self) -> Option<Answer> {
         self.latest
     }
 

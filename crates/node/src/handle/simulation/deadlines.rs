@@ -108,6 +108,21 @@ fn distance_refuses_nothing() {
 }
 
 #[test]
+fn slow_commands_of_other_clients_do_not_throttle_a_handle() {
+    for clients in [30, 60] {
+        println!("{clients} clients");
+        let (mut cluster, leader) = Setup::guide(Bottleneck::None, 0).start();
+        cluster.other_clients = Some(OtherClients::new(clients, 10 * MILLISECOND));
+        cluster.run(2 * SECOND);
+        offer_steadily(&mut cluster, leader, 100, WARM_UP);
+        let Results { in_time, late, refused, unknown, .. } =
+            measure(&mut cluster, leader, 100, 4 * MEASURED);
+        assert!(50 * refused <= in_time, "{refused} commands were refused, and {in_time} answered");
+        assert_eq!([late, unknown], [0; 2]);
+    }
+}
+
+#[test]
 fn longer_commits_are_recognized_under_load() {
     // The last commit is too long for this deadline, so it first passes for an overload.
     for (round_trip_ms, flush_ms, seconds) in [(70, 1, 1), (0, 50, 1), (40, 30, 1), (200, 1, 5)] {
