@@ -148,8 +148,8 @@ impl<M: StateMachine<Answer: Send> + Send + 'static> Handle<M> {
     /// Only the leader accepts commands; a follower returns [`Error::NotLeader`]. Within one process,
     /// [`propose_to_leader`] finds the leader for you.
     ///
-    /// If the leader crashes or loses its majority, commands in flight end with [`Error::OutcomeUnknown`], and may
-    /// still be executed. After any other error, a command never is.
+    /// If the leader crashes, loses its majority or runs out of time in a [`stop`](Handle::stop), commands in flight end
+    /// with [`Error::OutcomeUnknown`], and may still be executed. After any other error, a command never is.
     pub fn propose(&self, command: impl AsRef<[u8]>) -> Pending<M::Answer> {
         let (_, pending) = self.submit(command.as_ref());
         pending
@@ -228,10 +228,15 @@ impl<M: StateMachine> Handle<M> {
         self.shared().changed(seen)
     }
 
-    /// Stops the server. It first answers the requests in progress, and a leader hands over to a server that is
-    /// ready to serve. That takes at most the longest election timeout. Queued commands are still executed as far as
-    /// the leader expects to answer them within half of that time. The others are not, nor is any that is proposed
-    /// after this call. The result is that of [`stopped`](Handle::stopped).
+    /// Stops the server. It takes at most the longest election timeout to answer the requests in progress and, as a
+    /// leader, to hand over to a server that is ready to serve. Queued commands are still executed as far as the
+    /// leader expects to answer them within half of that time. The others are not, nor is any that is proposed after
+    /// this call. The result is that of [`stopped`](Handle::stopped).
+    ///
+    /// **A stop can leave outcomes unknown.** Like the deadline behind [`Config::max_queue_time`], its estimate holds
+    /// for commands of similar cost. If slow commands follow cheap ones, or the majority is lost, logged commands may
+    /// end with [`Error::OutcomeUnknown`], and the handover may fail. So propose slow commands a few at a time, and
+    /// wait for their answers before a stop. The error's documentation shows how to retry safely.
     pub fn stop(&self) -> Pending<()> {
         self.shared().shut_down(Shutdown::Graceful)
     }

@@ -47,7 +47,8 @@ pub struct Config {
     /// [`Error::Unavailable`](super::Error::Unavailable) if no leader is known. Default: `None`, no limit.
     ///
     /// In a service, set this to half of the callers' deadline. It must be several times as long as a commit or a
-    /// command takes. A command may fail although a later one is executed, so check every result of a pipeline.
+    /// command takes. The deadline then holds for commands of similar cost, so propose much slower ones a few at a
+    /// time. A command may fail although a later one is executed, so check every result of a pipeline.
     pub max_queue_time: Option<Duration>,
 }
 
