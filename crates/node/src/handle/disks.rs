@@ -20,7 +20,8 @@ pub trait Persister: Send + 'static {
     fn load(&mut self, id: ServerId, members: ServerSet) -> io::Result<Durable>;
 
     /// Stores the term, the vote and the log atomically, and returns once they would survive a power failure.
-    /// Only the entries from [`Write::changed_from`] on have changed. This runs in its own thread, so it may block.
+    /// Only the entries from [`Write::changed_from`] on have changed. Your implementation runs in its own thread, so it
+    /// may block.
     ///
     /// # Errors
     /// Any error stops the server.
@@ -46,6 +47,9 @@ pub(super) fn check_owner(recorded: &str, owner: &str) -> io::Result<()> {
 }
 
 /// A disk in memory, for tests. Clones share their contents, so keep a clone to restart the server from it.
+///
+/// Its server writes to it without a disk thread. That speeds up only clusters in memory: every other [`Persister`]
+/// has a thread, even if it wraps this one.
 #[derive(Default)]
 pub struct MemoryDisk {
     contents: Arc<Mutex<Contents>>,

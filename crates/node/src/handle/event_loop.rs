@@ -4,15 +4,16 @@ use super::driver::Driver;
 use super::release::await_release;
 use super::server::{Event, Server};
 use super::shared::Shared;
-use super::{Config, Handle, Inbox, Network, Persister, StateMachine, Status};
+use super::{Config, Handle, Inbox, MemoryDisk, Network, Persister, StateMachine, Status};
 use crate::node::{Packet, Transport};
 use crate::runtime::MAX_EVENTS_PER_TURN;
 use crate::runtime::disk_thread::DiskThread;
-use crate::runtime::host::Host;
+use crate::runtime::host::{Host, HostDisk};
 use crate::runtime::panics::catch_panic;
 use crate::runtime::time::now;
 use crate::store::StorageError;
 use raftglass_raft::Write;
+use std::any::TypeId;
 use std::io;
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
@@ -40,15 +41,9 @@ pub(super) fn start<M: StateMachine<Answer: Send> + Send + 'static>(
         events: Arc::downgrade(&inbox_sender),
     })?;
 
-    let save = move |write: &Write| match catch_panic(|| disk.save(write)) {
-        Ok(result) => Ok(result?),
-        Err(panic) => Err(StorageError::Failed(panic.to_string())),
-    };
-    let disk_sender = sender.clone();
-    let report = move |result| _ = disk_sender.send(Event::Written(result));
     let host = Host {
         transport: NetworkTransport(network),
-        disk: DiskThread::start(save, report)?,
+        disk: start_disk(disk, sender.clone())?,
         election_timeout: config.election_timeout.clone(),
         heartbeat: config.heartbeat,
     };
@@ -59,6 +54,20 @@ pub(super) fn start<M: StateMachine<Answer: Send> + Send + 'static>(
     let server = Server::start(config, id, members, durable, host, machine);
     let event_loop = EventLoop { events, _inbox_sender: inbox_sender, server };
     Handle::spawn(shared, |driver| event_loop.run(driver))
+}
+
+/// Starts the thread of a disk that may block. The thread reports each completed write to `events`.
+fn start_disk<D: Persister>(mut disk: D, events: SyncSender<Event>) -> io::Result<HostDisk> {
+    let save = move |write: &Write| match catch_panic(|| disk.save(write)) {
+        Ok(result) => Ok(result?),
+        Err(panic) => Err(StorageError::Failed(panic.to_string())),
+    };
+    // Waking a thread takes longer than a write to memory. Any other disk may block, even if it wraps this one.
+    if TypeId::of::<D>() == TypeId::of::<MemoryDisk>() {
+        return Ok(HostDisk::Direct(Box::new(save)));
+    }
+    let report = move |result| _ = events.send(Event::Written(result));
+    Ok(HostDisk::Thread(DiskThread::start(save, report)?))
 }
 
 struct EventLoop<N, M: StateMachine> {
@@ -90,5 +99,30 @@ struct NetworkTransport<N>(N);
 impl<N: Network> Transport for NetworkTransport<N> {
     fn send(&mut self, packet: Packet) {
         self.0.send(packet);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use raftglass_raft::{Durable, ServerId, ServerSet};
+
+    struct Wrapper(MemoryDisk);
+
+    impl Persister for Wrapper {
+        fn load(&mut self, id: ServerId, members: ServerSet) -> io::Result<Durable> {
+            self.0.load(id, members)
+        }
+
+        fn save(&mut self, write: &Write) -> io::Result<()> {
+            self.0.save(write)
+        }
+    }
+
+    #[test]
+    fn only_a_memory_disk_has_no_thread() {
+        let (events, _receiver) = sync_channel(1);
+        assert!(matches!(start_disk(MemoryDisk::new(), events.clone()), Ok(HostDisk::Direct(_))));
+        assert!(matches!(start_disk(Wrapper(MemoryDisk::new()), events), Ok(HostDisk::Thread(_))));
     }
 }

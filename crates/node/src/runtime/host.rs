@@ -1,4 +1,4 @@
-//! A node's host with a disk thread and the real clock.
+//! A node's host with the real clock, and a thread for any disk that may block.
 
 use super::disk_thread::DiskThread;
 use super::time::{now, random_duration, random_number};
@@ -10,10 +10,19 @@ use std::time::Duration;
 
 pub(crate) struct Host<T> {
     pub(crate) transport: T,
-    pub(crate) disk: DiskThread,
+    pub(crate) disk: HostDisk,
     pub(crate) election_timeout: RangeInclusive<Duration>,
     pub(crate) heartbeat: Duration,
 }
+
+/// The way in which a host's writes reach its disk.
+pub(crate) enum HostDisk {
+    Thread(DiskThread),
+    /// The event loop saves each write itself, so the function must never block.
+    Direct(Box<Save>),
+}
+
+type Save = dyn FnMut(&Write) -> Result<(), StorageError> + Send;
 
 impl<T: Transport> Transport for Host<T> {
     fn send(&mut self, packet: Packet) {
@@ -31,13 +40,21 @@ impl<T: Transport> Transport for Host<T> {
 
 impl<T> Disk for Host<T> {
     fn write(&mut self, write: &Write) -> Result<Written, StorageError> {
-        self.disk.write(write.clone());
-        Ok(Written::Later)
+        let is_durable = self.write_by_value(write.clone())?.is_some();
+        Ok(if is_durable { Written::Now } else { Written::Later })
     }
 
     fn write_by_value(&mut self, write: Write) -> Result<Option<Write>, StorageError> {
-        self.disk.write(write);
-        Ok(None)
+        match &mut self.disk {
+            HostDisk::Thread(thread) => {
+                thread.write(write);
+                Ok(None)
+            }
+            HostDisk::Direct(save) => {
+                save(&write)?;
+                Ok(Some(write))
+            }
+        }
     }
 }
 

@@ -23,7 +23,7 @@ use crate::handle::shared::Shared;
 use crate::handle::{Config, Handle, Status};
 use crate::node::{Node, Replicated, StateMachine, takeover};
 use crate::runtime::disk_thread::DiskThread;
-use crate::runtime::host::Host;
+use crate::runtime::host::{Host, HostDisk};
 use crate::runtime::time::now;
 use crate::store::{LogFile, OpenError, storage_error};
 use raftglass_raft::{Durable, EntryId, Index, Log, Options, ServerId, Term, Write};
@@ -316,7 +316,7 @@ impl<S: TextService + 'static> Server<S> {
         let links = links.collect::<io::Result<_>>().map_err(Failure::Thread)?;
         let host = Host {
             transport: TcpTransport { links, watcher: settings.watcher.clone() },
-            disk,
+            disk: HostDisk::Thread(disk),
             election_timeout: settings.election_timeout.clone(),
             heartbeat: settings.heartbeat_interval(),
         };
