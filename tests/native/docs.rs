@@ -104,7 +104,7 @@ fn the_readme_has_the_measured_figures() {
     let stated = format!("{} as many commands per second as the crate `raft`", range(3));
     assert!(readme.contains(&stated), "README.md does not say “{stated}”");
 
-    // Each ratio is that to openraft's faster setting.
+    // Each ratio is that to openraft's fastest setting.
     let [one, some, many] = [1, 64, 4096].map(|clients| {
         let rows = speed.lines().filter(|line| line.starts_with(&format!("| {clients} | openraft")));
         let ratios =

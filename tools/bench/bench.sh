@@ -54,7 +54,7 @@ peers_folder() {
 # bench_handle [ROUNDS]
 bench_handle() {
   build_handle
-  say "Measuring the handle beside openraft: about 5 minutes."
+  say "Measuring the handle beside openraft: about 6 minutes."
   "$(peers_folder)/release/examples/handle" "$@"
 }
 

@@ -18,7 +18,8 @@ use std::error::Error;
 use std::fs::{self, File};
 use std::io::{self, Write as _};
 use std::path::Path;
-use std::time::Instant;
+use std::thread;
+use std::time::{Duration, Instant};
 use tokio::runtime::{Builder, Runtime};
 
 const ROUNDS: usize = 15;
@@ -28,6 +29,7 @@ const CLIENTS: [usize; 3] = [1, 64, 4096];
 enum Subject {
     Handle,
     Openraft { threads: usize },
+    OpenraftWithRuntimePerServer,
     HandleOnFiles,
     HandleOnTcp,
     AppendAndFlush,
@@ -43,13 +45,16 @@ impl Subject {
         let round = match self {
             Subject::Handle => with_raftglass::round(&client_runtime, clients, |_| MemoryDisk::new()),
             Subject::Openraft { threads } => {
-                with_openraft::round(&runtime(threads)?, &client_runtime, clients)
+                with_openraft::round([&runtime(threads)?; 3], &client_runtime, clients)
+            }
+            Subject::OpenraftWithRuntimePerServer => {
+                with_openraft::round([&runtime(1)?, &runtime(1)?, &runtime(1)?], &client_runtime, clients)
             }
             Subject::HandleOnFiles => with_raftglass::round(&client_runtime, clients, |id| {
                 FileDisk::create(folder.join(id.to_string()))
             }),
             Subject::HandleOnTcp => with_raftglass::tcp_round(&client_runtime, clients, &folder),
-            Subject::AppendAndFlush => append_and_flush(&folder.join("baseline"))?,
+            Subject::AppendAndFlush => flush_three_files(&folder)?,
         };
         fs::remove_dir_all(&folder)?;
         Ok(round)
@@ -60,19 +65,33 @@ fn runtime(threads: usize) -> io::Result<Runtime> {
     Builder::new_multi_thread().worker_threads(threads).enable_time().build()
 }
 
-/// Appends and flushes as many bytes as a `FileDisk` writes for one command, again and again.
-fn append_and_flush(path: &Path) -> io::Result<Round> {
-    let mut file = File::create(path)?;
-    let mut latencies = Vec::new();
+/// Runs a flush loop for each of a cluster's three logs. Three flushes count as one command.
+fn flush_three_files(folder: &Path) -> io::Result<Round> {
     let start = Instant::now();
     let cpu_start = ProcessTime::now();
-    while start.elapsed() < ROUND_TIME {
+    let loops = thread::scope(|scope| {
+        let threads = ["1", "2", "3"]
+            .map(|name| scope.spawn(move || append_and_flush(&folder.join(name), start + ROUND_TIME)));
+        threads.map(|thread| thread.join().expect("a loop does not panic"))
+    });
+    let mut latencies = Vec::new();
+    for flushes in loops {
+        latencies.extend(flushes?);
+    }
+    Ok(Round::new(latencies.len() as u64 / 3, start.elapsed(), cpu_start.elapsed(), latencies))
+}
+
+/// Appends and flushes as many bytes as a `FileDisk` writes for one command, until `end`. Returns each flush's time.
+fn append_and_flush(path: &Path, end: Instant) -> io::Result<Vec<Duration>> {
+    let mut file = File::create(path)?;
+    let mut latencies = Vec::new();
+    while Instant::now() < end {
         let began = Instant::now();
         file.write_all(&[b'x'; 128])?;
         file.sync_data()?;
         latencies.push(began.elapsed());
     }
-    Ok(Round::new(latencies.len() as u64, start.elapsed(), cpu_start.elapsed(), latencies))
+    Ok(latencies)
 }
 
 /// Returns the rounds of each subject. The order rotates, so that none always runs first.
@@ -94,10 +113,19 @@ fn alternate<const N: usize>(
 fn compare_in_memory(rounds: usize) -> io::Result<()> {
     report::print_header("library", "handle ÷ openraft");
     for clients in CLIENTS {
-        let subjects = [Subject::Handle, Subject::Openraft { threads: 1 }, Subject::Openraft { threads: 2 }];
-        let [handle, one_thread, two_threads] = alternate(subjects, clients, rounds)?;
+        let subjects = [
+            Subject::Handle,
+            Subject::Openraft { threads: 1 },
+            Subject::Openraft { threads: 2 },
+            Subject::OpenraftWithRuntimePerServer,
+        ];
+        let [handle, one_thread, two_threads, per_server] = alternate(subjects, clients, rounds)?;
         report::print_row(clients, "handle", &handle, None);
-        for (name, openraft) in [("openraft, 1 thread", one_thread), ("openraft, 2 threads", two_threads)] {
+        for (name, openraft) in [
+            ("openraft, 1 thread", one_thread),
+            ("openraft, 2 threads", two_threads),
+            ("openraft, a runtime per server", per_server),
+        ] {
             report::print_row(clients, name, &openraft, Some(report::ratio(&handle, &openraft)));
         }
     }
@@ -106,7 +134,8 @@ fn compare_in_memory(rounds: usize) -> io::Result<()> {
 
 fn compare_on_files(rounds: usize) -> io::Result<()> {
     println!(
-        "\nOn files, all three servers share one disk. The baseline appends 128 bytes and calls `fdatasync` in a loop.\n\
+        "\nOn files, all three servers share one disk. The baseline is one loop for each server's log, which appends 128 bytes and\n\
+         calls `fdatasync`. Its three loops run at once, and three flushes count as one command.\n\
          A real service runs the rows with TCP peers, here on the loopback interface."
     );
     report::print_header("writer", "× baseline");

@@ -10,9 +10,11 @@ Three servers run in one process. Each client is a tokio task that sends one com
 
 * Both libraries get the same clients, on one thread, and the same state machine. They keep their whole log in memory, and
   pass messages without serialization. They are built with `opt-level = 3`, fat LTO and one codegen unit.
-* The handle has its default configuration: two threads for each server, one of them for its disk.
-* openraft 0.10.2 has a tokio runtime of its own, with one or two threads for all servers. Its store needs no thread. It
-  pipelines up to 1,024 entries per message, takes no snapshots, and has its logging compiled out.
+* The handle has its default configuration, and one thread for each server. A `MemoryDisk` needs no thread, which speeds up
+  only clusters in memory: every other disk has one.
+* openraft 0.10.2 runs all servers on one tokio runtime with one or two threads, or, like the handle, each on a runtime with
+  one thread. Its store needs no thread. It pipelines up to 1,024 entries per message, takes no snapshots, and has its logging
+  compiled out.
 * Each client checks every answer. Each server checks the order of its commands, and must apply all of them.
 * The libraries alternate for {rounds} rounds of {millis} ms, each on a new cluster. Cells show the median round, and the slowest
   to the fastest. A ratio is the median of the rounds' ratios. CPU time covers all threads, including the clients'."

@@ -36,19 +36,20 @@ fn config() -> Config {
     }
 }
 
-/// Runs the servers on `server_runtime`, and the clients on `client_runtime`.
-pub fn round(server_runtime: &Runtime, client_runtime: &Runtime, clients: usize) -> Round {
-    server_runtime.block_on(async {
-        let config = Arc::new(config().validate().expect("the configuration is valid"));
-        let progress: [Progress; 3] = Default::default();
-        let router = Router::default();
-        let mut servers = Vec::new();
-        for (id, progress) in (0..).zip(&progress) {
-            let machine = Machine::new(Counters::new(clients, progress.clone()));
-            let server = Raft::new(id, config.clone(), router.clone(), LogStore::default(), machine);
-            servers.push(server.await.expect("the server starts"));
-        }
-        router.connect(servers.clone());
+/// Runs each server on its entry of `server_runtimes`, and the clients on `client_runtime`.
+pub fn round(server_runtimes: [&Runtime; 3], client_runtime: &Runtime, clients: usize) -> Round {
+    let config = Arc::new(config().validate().expect("the configuration is valid"));
+    let progress: [Progress; 3] = Default::default();
+    let router = Router::default();
+    let mut servers = Vec::new();
+    for (id, runtime) in server_runtimes.iter().enumerate() {
+        let machine = Machine::new(Counters::new(clients, progress[id].clone()));
+        // A server spawns its tasks on the runtime that creates it.
+        let server = Raft::new(id as u64, config.clone(), router.clone(), LogStore::default(), machine);
+        servers.push(runtime.block_on(server).expect("the server starts"));
+    }
+    router.connect(servers.clone());
+    server_runtimes[0].block_on(async {
         servers[0].initialize(BTreeSet::from([0, 1, 2])).await.expect("the cluster is new");
         let elected = servers[0].wait(Some(Duration::from_secs(10))).applied_index(Some(1), "a leader").await;
         elected.expect("the first server is elected");
