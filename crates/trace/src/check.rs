@@ -33,6 +33,7 @@ mod leaders;
 mod liveness;
 mod lost_terms;
 mod majorities;
+mod majority_bound;
 mod persistence;
 mod readings;
 pub(crate) mod replies;

@@ -182,11 +182,6 @@ impl<'a> Facts<'a> {
         !self.hidden_candidates.contains(server) && self.hidden_call(since, until).is_none()
     }
 
-    /// Returns whether the call numbers count the calls of all servers, and cannot be those of a single sender.
-    pub(crate) fn has_shared_counter(&self) -> bool {
-        uncounted_senders(self.test, self.members).is_empty()
-    }
-
     /// Returns whether the receiver of `call` starts to handle a request of a later term at most
     /// `MAX_FIRST_REQUEST_DELAY` after replying. Only the lowest such term is considered. If so, an election
     /// of its own may have ended before it sent any request.

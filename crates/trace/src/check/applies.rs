@@ -75,7 +75,9 @@ pub(crate) fn premature_applies(
                         .or((!facts.is_numbered).then_some(SkipReason::Unnumbered))
                         .or(facts.sends_snapshots.then_some(SkipReason::Snapshot))
                         .or((!has_later_call).then_some(SkipReason::UncertainState))
-                } else if during_test.contains(&event_index) && !majorities.may_have(*index, event.time) {
+                } else if during_test.contains(&event_index)
+                    && !majorities.may_have(*server, *index, event.time)
+                {
                     majorities.hidden_explanation(*server, *index, event)
                 } else {
                     continue;

@@ -1,26 +1,32 @@
-//! Decides whether an applied entry can have reached a majority. Times are in microseconds.
+//! Decides whether a trace proves that an applied entry had not reached a majority. Times are in microseconds.
 //!
-//! An index is first committed when a majority has accepted it, or a later one, in one term. The bounds here count
-//! every request that may have been accepted, in any term and whether or not its reply arrived.
+//! The times only select the applies to examine. The proof compares no two servers' clocks: a lost call has its send
+//! time from its sender's clock, so it shows which call numbers were given out after that server's apply.
 
-use super::known_commit::{KnownCommit, declared_commit};
+use super::majority_bound::MajorityBound;
 use crate::facts::Facts;
-use crate::model::{Call, Event, Reply, Request, SkipReason};
-use raftglass_raft::{Index, ServerId, ServerSet, Term};
+use crate::model::{Call, Event, Request, SkipReason};
+use raftglass_raft::{ServerId, ServerSet, Term};
 use std::collections::BTreeMap;
 
 /// The entries that a majority may have stored, and the extent to which the trace proves that.
 pub(super) struct Majorities<'a> {
     facts: &'a Facts<'a>,
-    /// Upper bound on the index that a majority has stored, by time.
-    by_time: KnownCommit,
-    /// The same bound by line number, which does not depend on clocks.
-    by_line: KnownCommit,
-    /// See [`complete_until`].
+    by_time: MajorityBound,
+    /// The bound by line number, which holds even if a clock steps back.
+    by_line: MajorityBound,
+    /// The bound by call number, which holds even if clocks have offsets. A call without a number always counts.
+    by_number: MajorityBound,
+    /// Send time of the last of the [`counted_calls`]. A call that is missing after it leaves no gap in the numbers.
     complete_until: u64,
+    /// The numbers of the lost calls among the [`counted_calls`], by sender and send time.
+    lost_calls: BTreeMap<(ServerId, u64), u64>,
+    /// See [`latest_times`].
+    latest_times: BTreeMap<u64, u64>,
     /// The members to which no recorded call is addressed.
     never_called: ServerSet,
-    has_shared_counter: bool,
+    /// See [`repeats_numbers`].
+    repeats_numbers: bool,
 }
 
 impl<'a> Majorities<'a> {
@@ -29,24 +35,29 @@ impl<'a> Majorities<'a> {
             Some(_) => event.time.saturating_sub(facts.test.blur),
             None => call.sent,
         };
-        let mut by_time = stored_on_majority(facts, earliest_effect);
+        let mut by_time = MajorityBound::of(facts, earliest_effect);
         // A wrong `leaderCommit` is a fault of its request, and not of the applies that follow it.
         for (_, call) in facts.test.calls() {
-            by_time.add(call.sent.saturating_add(1), declared_commit(&call.request));
+            by_time.add_declared_commit(call, call.sent.saturating_add(1));
         }
+        let counted = counted_calls(facts);
+        let lost = counted.iter().filter(|call| call.handled().is_none());
         Majorities {
             facts,
             by_time,
-            by_line: stored_on_majority(facts, |event, _| event.line as u64),
-            complete_until: complete_until(facts),
+            by_line: MajorityBound::of(facts, |event, _| event.line as u64),
+            by_number: MajorityBound::of(facts, |_, call| call.number.unwrap_or(0)),
+            complete_until: counted.iter().map(|call| call.sent).max().unwrap_or(0),
+            lost_calls: lost.filter_map(|call| Some(((call.sender()?, call.sent), call.number?))).collect(),
+            latest_times: latest_times(facts),
             never_called: never_called(facts),
-            has_shared_counter: facts.has_shared_counter(),
+            repeats_numbers: repeats_numbers(facts),
         }
     }
 
-    /// Returns whether `index` may be on a majority at `time`.
-    pub(super) fn may_have(&self, index: u64, time: u64) -> bool {
-        self.facts.members.majority() <= 1 || index <= self.by_time.known_at(time).0
+    /// Returns whether `server` may know at `time` that `index` is on a majority.
+    pub(super) fn may_have(&self, server: ServerId, index: u64, time: u64) -> bool {
+        self.facts.members.majority() <= 1 || self.by_time.allows(server, index, time)
     }
 
     /// Returns why a majority may have `index` when `server` applies it in `event`, although the recorded calls and
@@ -60,6 +71,9 @@ impl<'a> Majorities<'a> {
         if !self.facts.is_numbered {
             return Some(SkipReason::Unnumbered);
         }
+        if self.repeats_numbers {
+            return Some(SkipReason::SeveralCounters);
+        }
         if let Some(reason) = self.facts.hidden_call(0, event.time) {
             return Some(reason);
         }
@@ -70,60 +84,57 @@ impl<'a> Majorities<'a> {
         if event.time >= self.complete_until || self.never_called.iter().any(|other| other != server) {
             return Some(SkipReason::UncertainState);
         }
-        let has_earlier_lines = index <= self.by_line.known_at(event.line as u64).0;
-        (has_earlier_lines || !self.has_shared_counter).then_some(SkipReason::SeveralClocks)
-    }
-}
-
-/// Returns the highest index that a leader and enough followers may have stored, as a function of the `position` of
-/// calls, which is a time or a line number.
-fn stored_on_majority(facts: &Facts<'_>, position: impl Fn(&Event, &Call) -> u64) -> KnownCommit {
-    let mut copies = Vec::new();
-    for (event_index, call, message) in facts.test.messages() {
-        if let Some(index) = possibly_stored(facts, call) {
-            copies.push((position(&facts.test.events[event_index], call), message.term, message.to, index));
+        let Some(later_number) = self.number_after(server, event.time) else {
+            return Some(SkipReason::SeveralClocks);
+        };
+        if self.by_number.allows(server, index, later_number.saturating_sub(1))
+            || self.by_line.allows(server, index, event.line as u64)
+        {
+            return Some(SkipReason::SeveralClocks);
         }
+        // A gap has the time of a neighbouring call, which may be from a clock that is ahead.
+        self.facts.hidden_call(0, self.latest_times.get(&later_number).copied().unwrap_or(u64::MAX))
     }
-    copies.sort_unstable();
-    let needed_followers = facts.members.majority().saturating_sub(1);
-    let mut terms: BTreeMap<Term, BTreeMap<ServerId, Index>> = BTreeMap::new();
-    let mut bound = KnownCommit::default();
-    for (position, term, follower, index) in copies {
-        let followers = terms.entry(term).or_default();
-        let stored = followers.entry(follower).or_default();
-        *stored = index.max(*stored);
-        let mut indexes = Vec::from_iter(followers.values().copied());
-        indexes.sort_unstable();
-        if let Some(index) = indexes.iter().nth_back(needed_followers.saturating_sub(1)) {
-            bound.add(position, *index);
-        }
+
+    /// Returns the number of the first lost call that `server` sent after `time`, by its own clock.
+    fn number_after(&self, server: ServerId, time: u64) -> Option<u64> {
+        let later = time.checked_add(self.facts.test.blur)?.checked_add(1)?;
+        self.lost_calls.range((server, later)..=(server, u64::MAX)).next().map(|(_, number)| *number)
     }
-    bound
 }
 
-/// Returns the highest index that the receiver of an AppendEntries may have stored or acknowledged in `call`.
-fn possibly_stored(facts: &Facts<'_>, call: &Call) -> Option<Index> {
-    let may_be_accepted = match call.handled() {
-        // An empty reply does not show what the server did with the request.
-        Some((_, reply)) => reply.agreed || reply == Reply::default(),
-        None => facts.unrecorded_delivery(call).is_some(),
-    };
-    let last = call.last_entry()?.index;
-    if may_be_accepted { call.acknowledged.max(Some(last)) } else { call.acknowledged }
-}
-
-/// Returns the time before which a missing call leaves a gap in the call numbers: that of the last numbered call.
+/// Returns the numbered calls before which a missing call leaves a gap in the numbers.
 ///
 /// A term without a recorded election may have a leader whose calls are not counted, so only the terms before it
 /// are considered.
-fn complete_until(facts: &Facts<'_>) -> u64 {
+fn counted_calls<'a>(facts: &Facts<'a>) -> Vec<&'a Call> {
     let mut unrecorded = facts.elections.iter().map(|(_, term)| *term).min().unwrap_or_default().max(Term(1));
     while facts.has_election(unrecorded) && unrecorded.0 < u64::MAX {
         unrecorded.0 += 1;
     }
     let calls =
         facts.test.messages().filter(|(_, call, message)| call.number.is_some() && message.term < unrecorded);
-    calls.map(|(_, call, _)| call.sent).max().unwrap_or(0)
+    calls.map(|(_, call, _)| call).collect()
+}
+
+/// Returns, for each call number, the latest time at which a call up to that number was sent, by any clock.
+fn latest_times(facts: &Facts<'_>) -> BTreeMap<u64, u64> {
+    let mut calls =
+        Vec::from_iter(facts.test.calls().filter_map(|(_, call)| Some((call.number?, call.sent))));
+    calls.sort_unstable();
+    let mut latest = 0;
+    for (_, time) in &mut calls {
+        latest = latest.max(*time);
+        *time = latest;
+    }
+    calls.into_iter().collect()
+}
+
+/// Returns whether calls to different servers have the same number, so that a missing call need not leave a gap.
+fn repeats_numbers(facts: &Facts<'_>) -> bool {
+    let mut receivers = BTreeMap::new();
+    let mut calls = facts.test.calls().filter_map(|(_, call)| Some((call.number?, call.parties()?.1)));
+    calls.any(|(number, receiver)| *receivers.entry(number).or_insert(receiver) != receiver)
 }
 
 fn never_called(facts: &Facts<'_>) -> ServerSet {

@@ -169,7 +169,7 @@ fn the_judge_accuses_no_correct_raft() {
 }
 
 #[test]
-fn a_leader_that_applies_alone_is_found_at_its_first_apply() {
+fn a_leader_that_applies_alone_is_found() {
     let (mut found, mut all) = (0, 0);
     seeds::for_each(0..seeds::count(40).max(40), |seed| {
         let text = trace_with_lone_applies(seed);
@@ -184,7 +184,8 @@ fn a_leader_that_applies_alone_is_found_at_its_first_apply() {
         let mut unchecked = judgement.coverage.unchecked_by(Check::Applies);
         let is_named = unchecked.any(|item| item.line == Some(test.events[apply].line));
         assert!(is_found || is_named, "seed {seed}: {:?}", judgement.fault());
-        found += usize::from(is_found);
+        // Clock offsets could explain an apply whose entry reaches a majority before the leader loses a call.
+        found += usize::from(matches!(judgement.fault(), Some((_, Fault::AppliedEarly { .. }))));
         all += 1;
     });
     println!("{found} of {all} are found");

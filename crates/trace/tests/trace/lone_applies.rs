@@ -16,10 +16,11 @@ fn lost(lines: &mut TraceBuilder, to: u64, part: &str) {
     lines.change_last(r#","reply":{"Term":1,"Success":true}"#, "");
 }
 
-/// Lets server 0 apply entry 1 and continue to lead. Returns the line of the apply.
+/// Lets server 0 apply entry 1, lose a request, which dates the apply, and continue to lead. Returns the line of the apply.
 fn apply_and_continue(lines: &mut TraceBuilder) -> usize {
     lines.apply(0, 1, "1");
     let line = lines.count();
+    lost(lines, 1, "request");
     heartbeat(lines);
     line
 }
@@ -52,8 +53,7 @@ fn a_leader_whose_requests_are_lost_must_not_apply() {
 #[test]
 fn a_later_majority_does_not_excuse_an_apply() {
     let mut lines = TraceBuilder::elected("too early");
-    lines.apply(0, 1, "1");
-    let line = lines.count();
+    let line = apply_and_continue(&mut lines);
     lines.append((0, 1, 1), (0, 0), &[1], 1, (1, true));
     assert_wrong(&lines.text, line);
 }
@@ -66,6 +66,7 @@ fn a_rejection_is_no_copy() {
     lines.append((0, 1, 1), (0, 0), &[1], 0, (2, false));
     lines.apply(0, 1, "1");
     let line = lines.count();
+    lost(&mut lines, 2, "request");
     lines.append((2, 1, 2), (0, 0), &[], 0, (2, true));
     assert_wrong(&lines.text, line);
 }
@@ -230,4 +231,53 @@ fn the_calls_from_another_leader_may_be_unrecorded() {
     lines.apply(0, 1, "1");
     lines.vote(0, 2, 3, (0, 0), (3, true));
     assert_not_accused(&lines.text, &[SkipReason::UncertainState]);
+}
+
+#[test]
+fn lines_may_be_sorted_by_clocks_with_offsets() {
+    for loses_a_request in [false, true] {
+        let mut lines = TraceBuilder::elected("sorted");
+        // The request precedes the apply, but the clock of its receiver is ahead.
+        lines.apply(0, 1, "1");
+        lines.append((0, 1, 1), (0, 0), &[1], 0, (1, true));
+        if loses_a_request {
+            lost(&mut lines, 2, "request");
+        }
+        heartbeat(&mut lines);
+        assert_not_accused(&lines.text, &[SkipReason::SeveralClocks]);
+    }
+}
+
+#[test]
+fn a_clock_that_is_ahead_hides_no_gap() {
+    let mut lines = TraceBuilder::elected("late gap");
+    lines.apply(0, 1, "1");
+    heartbeat(&mut lines);
+    lose(&mut lines, |lines| lines.append((0, 1, 1), (0, 0), &[1], 0, (1, true)));
+    lost(&mut lines, 2, "request");
+    assert_not_accused(&lines.text, &[SkipReason::MissingCall]);
+}
+
+#[test]
+fn a_counter_for_each_receiver_hides_missing_lines() {
+    let mut lines = TraceBuilder::elected("server 1 has lost its last lines");
+    lines.apply(0, 1, "1");
+    lost(&mut lines, 2, "request");
+    let text = lines.text.replace(r#""n":2,"#, r#""n":1,"#).replace(r#""n":3,"#, r#""n":2,"#);
+    assert_not_accused(&text, &[SkipReason::SeveralCounters]);
+}
+
+#[test]
+fn a_cut_off_leader_cannot_know_what_its_successor_committed() {
+    for commit in [0, 1] {
+        let mut lines = TraceBuilder::elected("stale");
+        heartbeat(&mut lines);
+        lines.vote(1, 2, 2, (0, 0), (2, true));
+        lines.append((1, 2, 2), (0, 0), &[2], 0, (2, true));
+        lines.append((1, 2, 2), (1, 2), &[], commit, (2, true));
+        lines.apply(0, 1, "1");
+        let line = lines.count();
+        lost(&mut lines, 2, "request");
+        assert_wrong(&lines.text, line);
+    }
 }

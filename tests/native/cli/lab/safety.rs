@@ -124,7 +124,7 @@ fn unsafe_step_after_a_warning_fails_the_test() {
         ),
     );
     assert!(printed.output.contains("failed: 3B BasicAgree"), "{printed:?}");
-    assert!(printed.output.contains("A leader must wait until a majority"), "{printed:?}");
+    assert!(printed.output.contains("It cannot know that yet"), "{printed:?}");
 }
 
 #[test]
