@@ -53,16 +53,42 @@
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
-#[cfg(any(feature = "api", all(feature = "simulator", test)))]
-mod api;
+// Most modules are one of the crates in `crates/`. They pass through `released`, which only adds hidden aliases.
+
+// A server on its own thread, as a module of a service. It is first, so that rustdoc links shared items to it.
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(inline)]
+pub use raftglass_node::handle;
+
+// The algorithm, and the event loop, disk format, packets and example service of one server.
+#[doc(inline)]
+pub use released::{kv, node, raft, store, wire};
+
+// The simulated cluster, and the tests of the MIT lab.
+#[cfg(feature = "sim")]
+#[doc(inline)]
+pub use released::{lab, sim};
+
+// The visualizer's logic: scripts, the search for a run that breaks Raft, saved runs, and the interface to a host page.
+#[cfg(feature = "simulator")]
+#[doc(inline)]
+pub use released::{embed, run, script, search};
+
+// The course's questions and printed exams, and the checker for traces of other Rafts.
+#[cfg(feature = "simulator")]
+#[doc(inline)]
+pub use {
+    raftglass_exam as exam,
+    released::{practice, trace},
+};
+
+// Text as people type and save it.
+#[doc(inline)]
+pub use released::typed;
+
+// The `raftglass` command.
 #[cfg(feature = "simulator")]
 pub mod cli;
-#[cfg(feature = "simulator")]
-mod lessons;
-// The library's public modules, and the aliases that earlier releases need.
-mod released;
-#[cfg(any(feature = "npm_cli", feature = "serve", all(feature = "page", target_arch = "wasm32")))]
-mod zip;
 
 // The web app, which `main.rs` starts. `page.rs` points to its yew root, its frame loop and its use of localStorage.
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
@@ -70,13 +96,18 @@ mod zip;
 #[allow(missing_docs, reason = "the page is not public API")]
 pub mod page;
 
+// Paths that only earlier releases documented.
 #[cfg(feature = "simulator")]
-#[doc(inline)]
-pub use raftglass_exam as exam;
-#[cfg(not(target_arch = "wasm32"))]
-#[doc(inline)]
-pub use raftglass_node::handle;
-pub use released::*;
+#[doc(hidden)]
+pub use released::{browser, text, ui};
+
+#[cfg(any(feature = "api", all(feature = "simulator", test)))]
+mod api;
+#[cfg(feature = "simulator")]
+mod lessons;
+mod released;
+#[cfg(any(feature = "npm_cli", feature = "serve", all(feature = "page", target_arch = "wasm32")))]
+mod zip;
 
 /// Placeholder type that runs the Rust examples of the manual as doctests.
 #[cfg(all(doctest, feature = "simulator", not(target_arch = "wasm32")))]
