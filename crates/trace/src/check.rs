@@ -8,7 +8,8 @@
 //!
 //! # Assumptions
 //!
-//! `docs/reference/trace-checks.md` lists the assumptions. The main ones follow.
+//! `docs/reference/trace-checks.md` lists the assumptions, and `docs/dev/checker.md` the rules for facts that a trace
+//! does not record. The main assumptions follow.
 //!
 //! All servers run the same implementation, so a deviation inferred for one is allowed for all. Membership is
 //! fixed, and consists of the servers that appear in the test. A handler takes effect atomically between its
