@@ -30,7 +30,7 @@ build_parts() {
 
 build_page() {
   need_build
-  say "Building the web app: about 6 minutes the first time."
+  say "Building the web app: 2 to 6 minutes the first time."
   quietly build_site || give_up "The web app could not be built; the message is above."
   say "The site is in dist/: put that folder on any static host."
 }
