@@ -169,6 +169,8 @@ test("a dialog opens at once and is filled when its part comes; one that was clo
 test("a dialog that cannot be fetched says so, and is filled at the next try", async (t) => {
   const host = brokenHost("split_stage");
   const { page } = await openCluster(t, { query: FAST, troublesExpected: true, respondInstead: host.respondInstead });
+  // The page's own first load must have failed. Otherwise the dialog shows that failure while its own load is still under way.
+  await page.getByRole("alert").filter({ hasText: "could not be loaded" }).waitFor();
   await page.keyboard.press("?");
   const dialog = page.getByRole("dialog");
   await dialog.getByText("could not be loaded").waitFor();

@@ -164,9 +164,11 @@ test("the search works while its questions are missing, and improves when they a
   await line.fill("split brain");
   await soon(() => selected.allInnerTexts(), ["Can there be two leaders?"]);
   await page.keyboard.press("Escape");
-  await line.waitFor({ state: "detached" });
+  // The dialog hides its roles at once, but only a palette that has left the document asks for the questions again.
+  await page.locator("#pal-said").waitFor({ state: "detached" });
 
   await page.keyboard.press("Control+k");
+  await soon(() => requests, 2);
   await line.fill("netsplit");
   await soon(() => page.locator("#pal-said").innerText(), /^Nothing found/);
   release();
