@@ -1,3 +1,0 @@
-mod m1 { use raftglass::browser::{Alone, Arrival, FoundCells, Header, HeaderError, HeaderLine, How, Keeping, Lease, OpenError, Opening, Pace, Permit, Progress, RecordText, Refused, Reserve, Rewritten, RunId, Saved, Session, StoredRun, Travel, Unreadable, WhyMemory, delete, last, read_cells, remember, share, stored_runs, travel}; }
-mod m2 { use raftglass::browser::share::{Agreement, FromFile, Gathering, LONGEST_FILE, LONGEST_LINK, MOST_EVENTS, Performing, Reopened, ReopenedBranch, Reopening, SHIPPED, Selected, ShareError, SharedBranch, SharedRun, Shipped, Unwrapping, View, from_file, from_fragment, to_file, to_fragment}; }
-mod m3 { use raftglass::browser::travel::{BoardError, Boarding, Contrast, Differs, Passed, Stride, Title, Travel, Turn, contrast}; }
