@@ -33,7 +33,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-          # The long round compares the API with the released commits.
+          # The long round builds the latest release from its commit.
           fetch-depth: 0
       - uses: ./.github/actions/rust
       # A cache entry is immutable, and the long round needs more tools than the quick one or page.yml, so each has its own key.

@@ -2,6 +2,7 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
+mod auto_traits;
 mod cli;
 mod docs;
 mod examples;
@@ -12,10 +13,6 @@ mod loading_picture;
 mod paper_guide;
 #[path = "../released/released.rs"]
 mod released;
-// `./dev test services` runs this program. It is listed here for rustfmt and clippy.
-#[expect(dead_code)]
-#[path = "../released/services/service.rs"]
-mod released_services;
 mod scripts;
 mod version;
 mod workspace_layout;

@@ -1,4 +1,4 @@
-// The scripts and anchors of the article in 0.6.0 to 0.9.0, which other pages may embed or link to.
+// The article's scripts in 0.6.0 to 0.9.0, which stored runs and result codes name.
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
@@ -6,9 +6,6 @@ import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { DIST } from "../page/harness/server.mjs";
 import { cases, text } from "./harness/outcome.mjs";
-
-const ANCHORS = "word typed one-server majority election who-may-win partition repair disk your-word reload pause limits lost-majority fsync".split(" ")
-  .concat("first-cluster", "questions", "playground", "overlap", "two-majorities", "longest-log");
 
 test("the article's released scripts keep their URLs and contents", async () => {
   for (const [path, hash] of Object.entries(JSON.parse(await text("article_scripts.json")))) {
@@ -31,12 +28,5 @@ test("the figure on the longest log keeps its goal", async () => {
     const released = conditions(await text(`figures/article/${file}`));
     assert.equal(released.length, 1);
     assert.deepEqual(conditions(readFileSync(`${DIST}learn/raft/figures/${file}`, "utf8")), released, file);
-  }
-});
-
-test("the article keeps its anchors", () => {
-  for (const file of ["index.html", "zh.html"]) {
-    const html = readFileSync(`${DIST}learn/raft/${file}`, "utf8");
-    assert.deepEqual(ANCHORS.filter((id) => !html.includes(` id="${id}"`)), []);
   }
 });

@@ -1,8 +1,8 @@
-//! What servers of earlier releases have left, and how they were called: today's find what was acknowledged, and go on.
+//! The data directories that `kv_server` wrote in earlier releases.
 
 use super::client::Client;
 use super::cluster::Cluster;
-use super::process::{Process, place, program};
+use super::process::place;
 use super::waiting::PATIENCE;
 use raftglass::kv::{ClientId, Command};
 use std::fs;
@@ -84,28 +84,4 @@ fn directories_upgraded_by_release_0_4_open() {
 #[test]
 fn directories_in_which_nothing_was_written_go_on() {
     assert_goes_on("never-written");
-}
-
-#[test]
-fn command_lines_are_taken() {
-    let place = place("released-lines");
-    let serve = "--id 1 --listen :0 --election-timeout 50..100 --heartbeat 20 --data";
-    let mut command = std::process::Command::new(program());
-    command.args(serve.split(' ')).arg(place.join("S1"));
-    let server = Process::start(&mut command, &place.join("journal"));
-    let servers = format!(":{}", server.address.port());
-    for (line, answer) in [
-        ("client --servers {} set x 5", "ok"),
-        ("client --servers {} --timeout 60 get x", "5"),
-        ("client --timeout 60 --servers {} cas x 5 6", "ok"),
-        ("client --servers {} incr x", "7"),
-        ("client --servers {} del x", "ok"),
-        ("client --servers {} status", " S1 leader term "),
-        ("--help", "kv_server client --servers"),
-    ] {
-        let line = line.replace("{}", &servers);
-        let output = std::process::Command::new(program()).args(line.split(' ')).output().unwrap();
-        let said = String::from_utf8(output.stdout).unwrap();
-        assert!(output.status.success() && said.contains(answer), "{line}: {said}");
-    }
 }

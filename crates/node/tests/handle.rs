@@ -1,6 +1,7 @@
 //! Tests of `Handle`. Its servers run on real time, so no test relies on a leader staying in office.
 
 mod history;
+mod max_queue_time;
 mod start;
 mod stop;
 

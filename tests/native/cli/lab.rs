@@ -9,7 +9,7 @@ mod maelstrom;
 mod misbehaving_programs;
 #[cfg(unix)]
 mod open_files;
-mod released;
+mod protocol;
 mod released_runs;
 mod reports;
 mod safety;

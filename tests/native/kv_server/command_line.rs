@@ -203,3 +203,26 @@ fn rejects_non_utf8_argument() {
     let Output { status, stderr, .. } = Command::new(program()).arg(word).output().unwrap();
     assert!(status.code() == Some(2) && String::from_utf8_lossy(&stderr).contains("is not UTF-8"));
 }
+
+#[test]
+fn client_runs_each_command() {
+    let place = place("each-command");
+    let serve = "--id 1 --listen :0 --election-timeout 50..100 --heartbeat 20 --data";
+    let mut command = Command::new(program());
+    command.args(serve.split(' ')).arg(place.join("S1"));
+    let server = Process::start(&mut command, &place.join("journal"));
+    let servers = format!(":{}", server.address.port());
+    for (line, answer) in [
+        ("client --servers {} set x 5", "ok"),
+        ("client --servers {} --timeout 60 get x", "5"),
+        ("client --timeout 60 --servers {} cas x 5 6", "ok"),
+        ("client --servers {} incr x", "7"),
+        ("client --servers {} del x", "ok"),
+        ("client --servers {} status", " S1 leader term "),
+    ] {
+        let line = line.replace("{}", &servers);
+        let output = Command::new(program()).args(line.split(' ')).output().unwrap();
+        let printed = String::from_utf8(output.stdout).unwrap();
+        assert!(output.status.success() && printed.contains(answer), "{line}: {printed}");
+    }
+}

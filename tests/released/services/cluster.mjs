@@ -1,13 +1,11 @@
-// Three server processes in a temporary folder, each of which may run another build of a service.
+// Three processes of kv_server in a temporary folder, each of which may run another build.
 
-import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { mkdtemp, rm } from "node:fs/promises";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout } from "node:timers/promises";
 import { promisify } from "node:util";
 
 export const SERVERS = [1, 2, 3];
@@ -23,12 +21,6 @@ async function freeAddress() {
       await once(server.close(), "close");
       return `127.0.0.1:${port}`;
     }
-  }
-}
-
-async function waitFor(what, condition) {
-  for (const deadline = Date.now() + 120_000; !(await condition()); await setTimeout(20)) {
-    assert.ok(Date.now() < deadline, `timed out waiting for ${what}`);
   }
 }
 
@@ -48,22 +40,13 @@ export class Cluster {
     return cluster;
   }
 
-  /** Starts a process as the server with this number, after killing the previous one. */
-  async spawn(number, program, args) {
+  /** Starts `program` as the server with this number, after killing the previous one. */
+  async start(number, program) {
     await this.kill(number);
-    const child = spawn(program, args, { cwd: this.folder, stdio: ["ignore", "ignore", "pipe"] });
-    const server = { child, log: "", closed: once(child, "close") };
-    child.stderr.on("data", (text) => (server.log += text));
-    this.#servers.set(number, server);
-  }
-
-  /** Starts a build of `service.rs` as the server with this number. */
-  start(number, program, kind, ...flags) {
-    return this.spawn(number, program, [this.addresses.join(), "serve", kind, String(number), ...flags]);
-  }
-
-  async startAll(program, kind, ...flags) {
-    for (const number of SERVERS) await this.start(number, program, kind, ...flags);
+    const peers = SERVERS.filter((peer) => peer !== number).map((peer) => `${peer}=${this.addresses[peer - 1]}`);
+    const args = ["--id", `${number}`, "--listen", this.addresses[number - 1], "--peers", peers.join(), "--data", `S${number}`];
+    const child = spawn(program, args, { cwd: this.folder, stdio: ["ignore", "ignore", "inherit"] });
+    this.#servers.set(number, { child, closed: once(child, "close") });
   }
 
   async kill(...numbers) {
@@ -72,52 +55,10 @@ export class Cluster {
     await Promise.all(servers.map((server) => server?.closed));
   }
 
-  /** Kills a server, and removes its data directory and its database. */
-  async loseDisk(number) {
-    await this.kill(number);
-    for (const name of [`S${number}`, `S${number}.db`]) await rm(join(this.folder, name), { recursive: true, force: true });
+  /** Runs the client of `program` with the addresses of these servers, and returns its output. */
+  async ask(program, numbers, command) {
+    const servers = numbers.map((number) => this.addresses[number - 1]).join();
+    const { stdout } = await promisify(execFile)(program, ["client", "--servers", servers, "--timeout", "60", ...command.split(" ")]);
+    return stdout.trimEnd();
   }
-
-  /** Waits until the running process of a server has logged a line that matches. */
-  logged(number, pattern) {
-    return waitFor(`${pattern} from S${number}`, () => pattern.test(this.#servers.get(number).log));
-  }
-
-  /** Waits until one of these servers exits, and returns its log. */
-  async failure(...numbers) {
-    const exited = () => numbers.map((number) => this.#servers.get(number)).find(({ child }) => child.exitCode !== null);
-    await waitFor(`an exit among the servers ${numbers}`, exited);
-    const server = exited();
-    await server.closed;
-    return server.log;
-  }
-
-  /** Waits until every server has recorded that it has worked with the others. */
-  async waitUntilAllHaveMet() {
-    for (const number of SERVERS) {
-      const member = () => readFile(join(this.folder, `S${number}`, "member"), "utf8");
-      await waitFor(`S${number} to meet its peers`, async () => /cluster /.test(await member()) && !/not met/.test(await member()));
-    }
-  }
-
-  /** Runs the client in a build of `service.rs`, and returns its output. */
-  ask(program, ...args) {
-    return output(program, [this.addresses.join(), ...args]);
-  }
-
-  /** Like `ask`, for a client that knows only one server. */
-  askServer(number, program, ...args) {
-    return output(program, [this.addresses[number - 1], ...args]);
-  }
-
-  /** Sends a line without waiting for the reply, for a command that stops the servers. */
-  sendLine(t, program, line) {
-    const client = spawn(program, [this.addresses.join(), "line", line], { stdio: "ignore" });
-    t.after(() => client.kill("SIGKILL"));
-    return client;
-  }
-}
-
-export async function output(program, args) {
-  return (await promisify(execFile)(program, args)).stdout.trimEnd();
 }

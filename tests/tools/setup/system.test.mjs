@@ -108,7 +108,7 @@ for (const command of ["test_all", "test_all --rest", "test_all --all", "set_up_
       package_or_advice() { grep -qxF "package $1" ~/calls || echo "package $1" >>~/calls; }
       for name in wasm chromium firefox go; do eval "need_$name() { package_or_advice $name; }"; done
       for name in cached_tool with_lock need_wasm_bindgen need_geckodriver begin; do eval "$name() { echo slow >>~/calls; }"; done
-      for name in need_node need_node_modules need_released_commits; do eval "$name() { :; }"; done
+      for name in need_node need_node_modules need_latest_release; do eval "$name() { :; }"; done
       step() { set_up "$1"; echo slow >>~/calls; }
       ${command}`, { CARGO_TARGET_DIR: machine.path("target") });
     assert.ok(machine.calls.includes("package chromium"), output);

@@ -1,11 +1,13 @@
-// Each parameter of the address, and what it does.
+// The effect of each URL parameter.
 
 import { describe, test } from "node:test";
-import { openCluster } from "../page/harness/open.mjs";
-import { assertHeld, text } from "./harness/outcome.mjs";
-import { PATIENCE, still } from "./harness/visit.mjs";
+import { openCluster } from "../harness/open.mjs";
+import { outcomesIn } from "../harness/outcomes.mjs";
+import { PATIENCE, still } from "../../released/harness/visit.mjs";
 
-/** How the page looks. Runs in the page. Panels that are none of these are of a later release. */
+const { assertHeld, text } = outcomesIn(new URL("interface/", import.meta.url));
+
+/** How the page looks. Runs in the page. */
 function looks() {
   const KNOWN = ["details", "events", "clients", "network", "script", "promises", "logs", "diagram"];
   const there = (selector) => [...document.querySelectorAll(selector)].some((element) => element.checkVisibility({ visibilityProperty: true }));

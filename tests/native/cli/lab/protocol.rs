@@ -1,11 +1,11 @@
-//! Tests that a program and a grader written against release 0.2.0 of `raftglass lab` keep working.
+//! Tests of the fields of the events that `raftglass lab` sends, and of its JSON output.
 
 use super::lab;
 use serde_json::Value;
 
 const RELEASED_RAFT: &str = include_str!("../../../released/lab/raft.py");
 
-/// Python that ends the program unless each event has exactly its released fields.
+/// Python that ends the program unless each event has exactly its documented fields.
 const CHECK_EVENT: &str = r#"
     fields = {"start": "id peers disk", "timer": "", "request": "from rpc args", "reply": "from rpc args reply", "command": "command"}
     assert set(event) == {"event", "time", "random", *fields[event["event"]].split()}, line
@@ -19,7 +19,7 @@ fn json(options: &[&str], program: &str) -> (Value, Option<i32>) {
 
 #[test]
 #[ignore = "needs Python"]
-fn released_program_passes_and_gets_the_released_events() {
+fn events_have_exactly_the_documented_fields() {
     let program = RELEASED_RAFT.replace("\n    if event[\"event\"] == \"start\":", CHECK_EVENT);
     assert_ne!(program, RELEASED_RAFT);
     let (result, status) = json(&["basic-agree", "Persist3", "--seed", "3", "--runs", "2"], &program);
@@ -36,7 +36,7 @@ fn released_program_passes_and_gets_the_released_events() {
 
 #[test]
 #[ignore = "needs Python"]
-fn failure_has_the_released_keys() {
+fn failure_has_the_documented_keys() {
     let program = RELEASED_RAFT.replace(r#"[args["lastLogTerm"], args["lastLogIndex"]] >= last"#, "True");
     let (result, status) = json(&["FailAgree"], &program);
     let (test, first) = (&result["tests"][0], &result["tests"][0]["first"]);

@@ -1,7 +1,7 @@
 // A program that uses everything that the JavaScript API has: each function, option, field, kind of event and error. It
 // gives a normalised account of what it has seen: values as they are, sentences only as “text”.
 
-import { KINDS, known, pick } from "../harness/events.mjs";
+import { KINDS, known, pick } from "../../released/harness/events.mjs";
 
 /** Every option, away from what is usual. */
 const OPTIONS = {

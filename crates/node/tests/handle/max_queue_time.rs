@@ -1,6 +1,6 @@
-//! The promises of `max_queue_time` in release 0.8.0. The number of commands that a handle admits is not among them.
+//! Tests of `max_queue_time`: its default, its two errors, and that a refused command is not executed.
 
-use raftglass::handle::{Config, Error, Handle, LocalNetwork, MemoryDisk, StateMachine};
+use raftglass_node::handle::{Config, Error, Handle, LocalNetwork, MemoryDisk, StateMachine};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
@@ -12,6 +12,7 @@ struct SlowCounter(Arc<AtomicUsize>);
 impl StateMachine for SlowCounter {
     type Answer = ();
 
+    #[expect(clippy::disallowed_methods, reason = "the command must be slow in real time")]
     fn run(&mut self, _: &[u8]) {
         thread::sleep(Duration::from_millis(1));
         self.0.fetch_add(1, Ordering::SeqCst);

@@ -1,16 +1,18 @@
 // A host page that uses all that Raftglass offers to those around it.
 
 import { test } from "node:test";
-import { openAt } from "../page/harness/host.mjs";
-import { serve } from "../page/harness/server.mjs";
-import { assertHeld, text } from "./harness/outcome.mjs";
-import { PATIENCE } from "./harness/visit.mjs";
+import { openAt } from "../harness/host.mjs";
+import { serve } from "../harness/server.mjs";
+import { outcomesIn } from "../harness/outcomes.mjs";
+import { text as releasedText } from "../../released/harness/outcome.mjs";
+import { PATIENCE } from "../../released/harness/visit.mjs";
 
+const { assertHeld, text } = outcomesIn(new URL("interface/host/", import.meta.url));
 const TYPES = { "host.html": "text/html; charset=utf-8", "host.js": "text/javascript", "lesson.raft": "text/plain" };
 
 test("a host page with every attribute, method, event and message", async (t) => {
-  const files = Object.fromEntries(await Promise.all(Object.keys(TYPES).map(async (file) => [file, await text(`embed/${file}`)])));
-  const link = (await text("shared/02-commits.link")).trim();
+  const files = Object.fromEntries(await Promise.all(Object.keys(TYPES).map(async (file) => [file, await text(file)])));
+  const link = (await releasedText("shared/02-commits.link")).trim();
   // It begins with the page: later, the frames may have told something already.
   files["host.js"] += `\nglobalThis.account(${JSON.stringify(link)}).then((found) => (globalThis.found = found));`;
   const respondInstead = (file) => file in files && { headers: { "content-type": TYPES[file] }, body: files[file] };
@@ -24,5 +26,5 @@ test("a host page with every attribute, method, event and message", async (t) =>
   });
   const found = await page.evaluate(() => globalThis.found);
   const kept = await page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith("raftglass/1/")).map((key) => key.split("/")[2]));
-  await assertHeld("embed/host", { ...found, kept: [...new Set(kept)], troubles });
+  await assertHeld("host", { ...found, kept: [...new Set(kept)], troubles });
 });
