@@ -37,7 +37,7 @@ fn run() -> Result<(), Box<dyn Error>> {
     let argument = std::env::args().nth(1).ok_or("missing argument: number of commands in the log")?;
     let storage = SharedStorage::default();
     let run = RunId::new("bench").ok_or("invalid run name")?;
-    remember(&mut storage.clone(), &run);
+    remember(&mut storage.clone(), &run).expect("the storage has room");
     let setup = Setup::new(SEED, SERVERS);
     let mut session = Opening::begin(storage.clone(), run, setup, Box::new(AlwaysPermit))
         .and_then(|progress| progress.finish())

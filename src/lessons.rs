@@ -1,10 +1,5 @@
 //! The built-in lessons and challenges, by their URL names, for the CLI and the JavaScript API.
 
-#![allow(
-    clippy::result_large_err,
-    reason = "`Uncheckable` is a released type, so its variants cannot be boxed"
-)]
-
 use raftglass_run::student_result::{Reached, Uncheckable, check_named};
 use raftglass_script::script::Script;
 
@@ -19,8 +14,13 @@ include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 pub fn check(name: &str, code: &str) -> Option<Result<Reached, Uncheckable>> {
     // A lesson and a challenge may have the same name. A lesson's code holds answers, a challenge's code a
     // run.
-    let checked = scripts(name).map(|script| check_named(Some(name), &script, code));
-    checked.reduce(|lesson, challenge| lesson.or(challenge))
+    let mut checked = None;
+    for script in scripts(name) {
+        if !matches!(checked, Some(Ok(_))) {
+            checked = Some(check_named(Some(name), &script, code));
+        }
+    }
+    checked
 }
 
 /// Returns whether there is a built-in lesson or challenge named `name`.

@@ -1,7 +1,6 @@
 // Reloads a cached page whose loader, www/boot.js, an update of the site has removed.
 //
-// Pages of every version request this file, so its path never changes, and it must not depend on their contents. The site also
-// has it as `boot.js`, which is the loader of pages up to 0.5.0.
+// Pages of every version request this file, so its path never changes, and it must not depend on their contents.
 
 "use strict";
 

@@ -212,7 +212,7 @@ fn exam() -> Definition {
             option("seed", "N", text::EXAM_SEED),
             flag("moodle", text::EXAM_MOODLE),
             flag("gift", text::EXAM_GIFT),
-            // Released command lines combine `--json` with another format. The last one applies.
+            // Of `--json` and another format, the last one applies.
             flag("json", text::EXAM_JSON).overrides_with_all(["moodle", "gift"]),
             option("trace", "FILE", text::EXAM_TRACE),
             flag("study", text::EXAM_STUDY),

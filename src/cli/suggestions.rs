@@ -1,7 +1,7 @@
 //! Suggests names in place of a misspelled value.
 
-use raftglass_input::edit_distance;
 use raftglass_text::cli as text;
+use strsim::osa_distance;
 
 /// Maximum number of suggestions. If more names fit equally well, none is suggested.
 const MAX_SUGGESTIONS: usize = 3;
@@ -39,7 +39,7 @@ fn distance(word: &str, name: &str) -> Option<usize> {
     if word.len() > name.len() + MAX_TYPOS {
         return None;
     }
-    let typos = edit_distance(word, &name);
+    let typos = osa_distance(word, &name);
     if typos <= MAX_TYPOS.min(word.len() / 3) {
         return Some(typos);
     }

@@ -68,7 +68,6 @@ test("a script is read alike as text, as the bytes of its file and by run", () =
     "with a byte-order mark": windows,
     "with other line ends": plain.replaceAll("\n", "\u2028"),
     "as it is typed": "Raftglass servers＝3 seed: 7\nElect s1\npropose S1 “set x 5”\nwait 50 ms",
-    "with UTF-16 taken for UTF-8": utf16.toString("utf8"),
   };
   for (const [way, text] of Object.entries(texts)) {
     const cluster = new Cluster();
@@ -77,6 +76,7 @@ test("a script is read alike as text, as the bytes of its file and by run", () =
   }
   assert.equal(Cluster.from(utf16).digest(), known);
   assert.equal(Cluster.from(new TextEncoder().encode(windows)).digest(), known);
+  assert.throws(() => Cluster.from(utf16.toString("utf8")), { name: "OpenError", message: /encoding is not UTF-8/ });
   assert.throws(() => Cluster.from(""), { name: "OpenError", message: "This file is empty." });
 });
 

@@ -109,7 +109,7 @@ for (const [origin, start] of [
       const files = await packedPageFiles(join(folder, "node_modules", "raftglass"));
       const wasm = files.find((file) => file.endsWith(".wasm"));
       assert.deepEqual(await ask(address, `/${wasm}?again`), [200, "application/wasm"]);
-      assert.deepEqual(await ask(address, "/boot.js", "HEAD"), [200, "text/javascript; charset=utf-8"]);
+      assert.deepEqual(await ask(address, "/recover.js", "HEAD"), [200, "text/javascript; charset=utf-8"]);
       for (const path of ["/../package.json", "/%2e%2e/package.json", "/..%5cpackage.json", "//etc/passwd", "/.", "/nothing.html"]) {
         assert.equal((await ask(address, path))[0], 404, path);
       }
@@ -125,12 +125,12 @@ for (const [origin, start] of [
 
     test("a file that the browser has cached is not sent again", async (t) => {
       const { address } = await serve(t, start, "0");
-      const { headers } = await fetch(`${address}boot.js`, { method: "HEAD" });
+      const { headers } = await fetch(`${address}recover.js`, { method: "HEAD" });
       const revalidate = async (file) => {
         const response = await fetch(address + file, { headers: { "If-None-Match": headers.get("etag") } });
         return [response.status, (await response.text()).length > 0, response.headers.get("access-control-allow-origin")];
       };
-      assert.deepEqual(await revalidate("boot.js"), [304, false, "*"]);
+      assert.deepEqual(await revalidate("recover.js"), [304, false, "*"]);
       assert.deepEqual(await revalidate("embed.js"), [200, true, "*"]);
     });
 

@@ -62,32 +62,6 @@ install_tool() {
   replace "$building" "$home"
 }
 
-# replace_slow_build CRATE VERSION HOW_LONG CARGO_OPTION...: compiles a tool again, if the one on the PATH is a cached build
-# from before it had optimizing options. If that fails, the slow build stays in use.
-replace_slow_build() {
-  local home=$CACHE/$1-$2
-  [[ $PATH == "$home/bin:"* ]] && is_slow_build "$home" || return 0
-  try_install "$1-$2" recompile_tool "$@" || say "$1 could not be compiled again, so its slower build is used."
-}
-
-# Only a compiled tool has cargo's .crates.toml. Up to version 0.8.0, ./dev wrote no cargo-options.
-is_slow_build() {
-  [ -f "$1/.crates.toml" ] && [ ! -f "$1/cargo-options" ]
-}
-
-recompile_tool() {
-  local crate=$1 version=$2 how_long=$3
-  shift 3
-  local home=$CACHE/$crate-$version building=$CACHE/.building-$crate-$version
-  # Another clone may have compiled it while this one waited.
-  is_slow_build "$home" || return 0
-  rm -rf "$building"
-  say "Replacing $crate $version with a faster build: once per machine, about $how_long."
-  quietly build_tool "$crate" "$version" "$building" "$@" && replace "$building" "$home" && return
-  rm -rf "$building"
-  return 1
-}
-
 # Whole or not at all: an interrupted build leaves nothing that looks finished. What was there may have lacked a program.
 replace() {
   rm -rf "$2"
@@ -101,7 +75,7 @@ build_tool() {
   # From another folder and with a target folder of its own: this clone's settings are not the tool's.
   (cd / && env -u RUSTFLAGS -u CARGO_BUILD_TARGET CARGO_TARGET_DIR="$folder/target" "${LIGHT[@]}" \
     cargo install "$crate" --version "$version" --root "$folder" "$@") &&
-    rm -rf "$folder/target" && echo "$*" >"$folder/cargo-options" && return
+    rm -rf "$folder/target" && return
   case " $* " in *' --locked '*) return 1 ;; esac
   say "The newest versions of what $crate needs do not fit together: building it as it was released."
   build_tool "$crate" "$version" "$folder" --locked "$@"

@@ -47,7 +47,6 @@ async function emitAssets() {
   for (const name of ["visit.js", "boot.js"]) await emit(name, { format: "iife", charset: "utf8", target: "es2018", supported: { "dynamic-import": true } });
   await emit("single_file/loader.js", { ...bundled, format: "iife" }, "www/single_file/loader.js");
   await emit("recover.js", { entryNames: "recover" }, "www/recover.js");
-  fs.copyFileSync(join(site, "recover.js"), join(site, "boot.js"));
   await emit("embed.js", { ...bundled, entryNames: "embed" });
   fs.rmSync(join(site, "embedding"), { recursive: true });
   await emit("write/my_raft.js", { loader: { ".js": "copy" } }, "src/cli/lab/skeleton/my_raft.js");

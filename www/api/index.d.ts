@@ -151,7 +151,7 @@ export class Cluster {
 
   /**
    * Opens a script, a saved run (`record()`) or a link (`link()`, or an address with `#run=…`), and brings it to its end.
-   * A file's bytes can be in UTF-8 or UTF-16.
+   * A file's bytes can be in UTF-8, or in UTF-16 with a byte-order mark.
    * @throws {ScriptError | RunError | OpenError | TypeError}
    */
   static from(source: string | Uint8Array): Cluster;

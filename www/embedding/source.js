@@ -139,7 +139,7 @@ export function fetchFileSync(src) {
 }
 
 /**
- * Decodes a file for a link or a still picture. The iframe gets the bytes, since the web app knows more encodings.
+ * Decodes a file for a link or a still picture. The iframe gets the bytes, so that the web app can report undecodable ones.
  * @param {Uint8Array} bytes
  */
 export function decode(bytes) {

@@ -1,5 +1,6 @@
 //! Splitting and percent-encoding of URL query strings.
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use raftglass_run::percent_decoding::url_decode;
 
 /// Returns the decoded name-value pairs of a URL query string in order, omitting tracking parameters such as
@@ -49,18 +50,11 @@ fn is_tracking_parameter(name: &str) -> bool {
 
 /// Percent-encodes a query value. Spaces become `+`, and unambiguous punctuation stays readable.
 pub(super) fn encode(value: &str) -> String {
-    let mut text = String::with_capacity(value.len());
-    for byte in value.bytes() {
-        match byte {
-            b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' => text.push(byte.into()),
-            b'-' | b'_' | b'.' | b'~' | b'*' | b',' | b';' | b':' | b'/' | b'=' | b'@' | b'!' => {
-                text.push(byte.into())
-            }
-            b' ' => text.push('+'),
-            other => text.push_str(&format!("%{other:02X}")),
-        }
-    }
-    text
+    #[rustfmt::skip]
+    const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+        .remove(b' ').remove(b'-').remove(b'_').remove(b'.').remove(b'~').remove(b'*').remove(b',')
+        .remove(b';').remove(b':').remove(b'/').remove(b'=').remove(b'@').remove(b'!');
+    utf8_percent_encode(value, ESCAPED).to_string().replace(' ', "+")
 }
 
 #[cfg(test)]

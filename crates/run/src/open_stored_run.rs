@@ -39,7 +39,7 @@ struct Target<S> {
 }
 
 /// The state of an [`Opening`] after a step: in progress or finished.
-#[allow(clippy::large_enum_variant, reason = "boxing the session would break released programs")]
+#[allow(clippy::large_enum_variant, reason = "each value is matched at once, and never stored")]
 pub enum Progress<S> {
     /// More replay is needed.
     Going(Opening<S>),

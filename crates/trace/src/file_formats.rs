@@ -14,8 +14,6 @@ use std::borrow::Cow;
 
 /// Maximum number of bytes of a trace that are read, after decompression.
 pub const MAX_TRACE_BYTES: usize = 128 << 20;
-/// Number of leading bytes examined to detect UTF-16.
-const SNIFF_BYTES: usize = 1 << 20;
 
 /// Returns the text as the program wrote it: decompressed, converted from UTF-16 and from CR line
 /// endings, and extracted from the JSON records of log collectors. Only the first `MAX_TRACE_BYTES` are decoded; the flag is set if there are more.
@@ -28,11 +26,9 @@ pub(crate) async fn decode<'a>(bytes: &'a [u8], pause: &mut impl Pause) -> (Cow<
         unzipped.truncate(MAX_TRACE_BYTES);
         bytes = Cow::Owned(unzipped);
     }
-    // Zero bytes indicate UTF-16.
-    if bytes.iter().take(SNIFF_BYTES).any(|byte| *byte == 0)
-        && let Ok(text) = typed::decode(&bytes)
-    {
-        bytes = Cow::Owned(text.as_bytes().to_vec());
+    // UTF-8 is decoded line by line, which avoids a copy of the file.
+    if let [0xff, 0xfe, ..] | [0xfe, 0xff, ..] = *bytes {
+        bytes = Cow::Owned(typed::decode_lossy(&bytes).into_owned().into_bytes());
     }
     // Among lines that end with LF, a lone CR only redraws a line, as in a progress bar.
     if !bytes.trim_ascii().contains(&b'\n') && bytes.trim_ascii().contains(&b'\r') {

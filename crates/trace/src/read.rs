@@ -56,6 +56,8 @@ pub enum Unreadable {
     TooManyLines,
     /// The file contains no trace event.
     NoTrace,
+    /// The file contains no trace event, but NUL: it is binary data, or UTF-16 without a byte-order mark.
+    NotText,
 }
 
 impl Trace {
@@ -116,7 +118,11 @@ impl Trace {
         {
             trace = read_lines(&joined, lines, truncated_at, pause).await;
         }
-        trace.ok_or(exceeded.unwrap_or(Unreadable::NoTrace))
+        trace.ok_or_else(|| match exceeded {
+            Some(limit) => limit,
+            None if text.contains(&0) => Unreadable::NotText,
+            None => Unreadable::NoTrace,
+        })
     }
 }
 
@@ -228,8 +234,8 @@ impl File {
     pub async fn read_in_pieces(bytes: &[u8], pause: &mut impl Pause) -> Result<File, Unreadable> {
         let (bytes, is_too_large) = decode(bytes, pause).await;
         match Trace::read_in_pieces(&bytes, is_too_large, pause).await {
-            Err(Unreadable::NoTrace) => {
-                Notes::read(&bytes, pause).await.map(File::Notes).ok_or(Unreadable::NoTrace)
+            Err(error @ (Unreadable::NoTrace | Unreadable::NotText)) => {
+                Notes::read(&bytes, pause).await.map(File::Notes).ok_or(error)
             }
             trace => trace.map(File::Trace),
         }

@@ -8,6 +8,7 @@ use super::transcript::Transcript;
 use super::{TestArgs, interrupt, parallel};
 use crate::cli::error_formatting::{fail, read_error_message};
 use crate::cli::host::{Host, MAX_SCRIPT_BYTES};
+use raftglass_input::NotText;
 use raftglass_lab::schedules::{
     self, Action, InvalidLine, NAME, NewServers, Recorded, Run, SCHEDULES, Schedule, Search,
 };
@@ -75,7 +76,8 @@ pub(super) fn read_schedule(file: &str, host: &mut dyn Host) -> Result<Schedule,
     let invalid = |InvalidLine(line)| (format!("{file}:{line}"), text::NOT_A_SCHEDULE.to_string());
     let unreadable = |error| (file.to_owned(), read_error_message(&error, too_long(MAX_SCRIPT_BYTES)));
     let bytes = host.read(file).map_err(unreadable)?;
-    let text = raftglass_input::decode(&bytes).map_err(|_| invalid(InvalidLine(1)))?;
+    let undecodable = |error: NotText| (file.to_owned(), raftglass_text::share_error(&error.into()));
+    let text = raftglass_input::decode(&bytes).map_err(undecodable)?;
     raftglass_input::normalize_line_endings(&text).parse().map_err(invalid)
 }
 

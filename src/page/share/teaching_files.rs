@@ -68,7 +68,7 @@ pub async fn read(file: &File) -> Result<TeachingFile, String> {
 }
 
 fn is_list(bytes: &[u8]) -> bool {
-    let text = raftglass_input::decode(bytes).unwrap_or_else(|_| String::from_utf8_lossy(bytes));
+    let text = raftglass_input::decode_lossy(bytes);
     // A lesson may show its students what a code looks like.
     contains_code(&text) && !matches!(from_file(bytes), Ok(FromFile::Script(_)))
 }

@@ -66,7 +66,7 @@ fn read(
                 ParsedFile::Notes(notes.clone(), Box::new(NotesView::new(name, notes)))
             }
             Some(Err(Unreadable::NoTrace)) if is_foreign(&bytes) => ParsedFile::UnknownFormat,
-            Some(Err(Unreadable::NoTrace)) => ParsedFile::NotATrace,
+            Some(Err(Unreadable::NoTrace | Unreadable::NotText)) => ParsedFile::NotATrace,
             Some(Err(error)) => ParsedFile::Unreadable(oversized_file_error(&name, &bytes, error)),
         }
     })

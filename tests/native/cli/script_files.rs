@@ -26,7 +26,7 @@ fn accepts_script_in_any_encoding_and_format() {
         ("with the line ends of Word for the Mac", SCRIPT.replace('\n', "\r").into_bytes()),
         ("in UTF-16, little end first", utf_16(SCRIPT, u16::to_le_bytes)),
         ("in UTF-16, big end first", utf_16(&SCRIPT.replace('\n', "\r\n"), u16::to_be_bytes)),
-        ("in Latin-1", latin),
+        ("with a comment in Latin-1", latin),
         ("with tabs", SCRIPT.replace("elect ", "\telect\t").into_bytes()),
         ("from a web page", SCRIPT.replace(" S1", "\u{a0}S1").into_bytes()),
         ("with the quotes of a word processor", SCRIPT.replace("\"set x 5\"", "“set x 5”").into_bytes()),
@@ -77,11 +77,15 @@ fn rejects_non_scripts_with_a_reason() {
     let folder = TestDir::new()
         .with_file("picture.png", b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR")
         .with_file("layout.rtf", "{\\rtf1\\ansi elect S1\\\nexpect S1 leader}")
+        .with_file("czech.raft", b"elect S1\n> p\xf8ed \xe8as\n")
+        .with_file("unmarked.raft", &utf_16(SCRIPT, u16::to_le_bytes)[2..])
         .with_file("empty.raft", "");
     std::fs::create_dir(folder.0.join("lessons")).expect("a new folder");
     for (file, cause) in [
         ("picture.png", "This file is not plain text"),
         ("layout.rtf", "This file is not plain text"),
+        ("czech.raft", "This file is not in UTF-8, and line 2"),
+        ("unmarked.raft", "This file is not plain text, or its encoding is not UTF-8"),
         ("empty.raft", "no script found"),
         ("lessons", "this is a folder"),
         ("lesson.raft", "this file does not exist"),
@@ -127,4 +131,15 @@ fn fails_if_output_cannot_be_written() {
     let errors = String::from_utf8_lossy(&program.stderr);
     assert_eq!(program.status.code(), Some(2), "{errors}");
     assert!(errors.contains("could not be written"), "{errors}");
+}
+
+#[test]
+fn names_the_encoding_of_a_trace_in_utf_16_without_a_byte_order_mark() {
+    let trace = utf_16(include_str!("../../released/hook.trace"), u16::to_le_bytes);
+    let printed = TestDir::new().with_file("a.trace", &trace[2..]).run(&["check", "a.trace"], "");
+    assert!(
+        printed.errors.contains("its encoding is not UTF-8. Save it as plain text in UTF-8"),
+        "{printed:?}"
+    );
+    assert_eq!(printed.status, Some(2));
 }

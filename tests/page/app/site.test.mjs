@@ -20,7 +20,7 @@ test("the manifest lists every file with its hash", () => {
 test("only files with a public URL lack a hash in their name", () => {
   const paths = MANIFEST.filter(({ role }) => !["article", "hosted", "lesson", "licence", "print"].includes(role)).map(({ path }) => path);
   const unhashed = paths.filter((path) => !NAME_HASH.test(path) && !/^(icon-[0-9a-f]+\.svg$|hook\/)/.test(path));
-  assert.deepEqual(unhashed, ["boot.js", "embed.d.ts", "embed.js", "index.html", "recover.js", "service-worker.js"]);
+  assert.deepEqual(unhashed, ["embed.d.ts", "embed.js", "index.html", "recover.js", "service-worker.js"]);
 });
 
 test("no page or example refers to a missing file", () => {

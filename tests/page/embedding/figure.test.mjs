@@ -19,11 +19,11 @@ crash S1
 `;
 const FIGURE = `<raft-glass src="own.raft"></raft-glass>`;
 
-test("a file in any encoding and of any allowed length starts at its first note", async (t) => {
+test("a file in UTF-8 or UTF-16 and of any allowed length starts at its first note", async (t) => {
   const files = { "a/page.html": FIGURE };
   const { visit } = await openCourses(t, files);
   const long = LESSON.replace("elect", `${"// A comment.\n".repeat(5_000)}elect`);
-  for (const file of [long, Buffer.from(`\ufeff${LESSON.replaceAll("\n", "\r\n")}`, "utf16le"), Buffer.from(LESSON, "latin1")]) {
+  for (const file of [long, Buffer.from(`\ufeff${LESSON.replaceAll("\n", "\r\n")}`, "utf16le")]) {
     files["a/own.raft"] = file;
     await showsStep(await visit("a/page.html"), /1 of 4\s+Première\./);
   }

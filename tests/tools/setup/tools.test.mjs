@@ -1,7 +1,6 @@
 // The order in which ./dev looks for a tool. Each stand-in for trunk prints where it came from.
 
 import assert from "node:assert/strict";
-import { writeFileSync } from "node:fs";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { Machine } from "./machine.mjs";
@@ -75,7 +74,7 @@ test("progress is the last state of cargo's bar", async (t) => {
   assert.equal(last, ", 4 of 9 compiled");
 });
 
-const INSTALL_BINDGEN = 'until [ "$1" = --root ]; do shift; done; mkdir -p "$2" && cp -R ~/new/bin "$2" && : >"$2/.crates.toml"';
+const INSTALL_BINDGEN = 'until [ "$1" = --root ]; do shift; done; mkdir -p "$2" && cp -R ~/new/bin "$2"';
 
 /** Returns a machine whose cargo installs a wasm-bindgen that prints "new". Its cache may hold one that prints `cached`. */
 async function machineWithBindgen(t, cached) {
@@ -86,7 +85,6 @@ async function machineWithBindgen(t, cached) {
     machine.program(name, `echo ${name} ${version} new`, "new/bin");
     if (cached) machine.program(name, `echo ${name} ${version} ${cached}`, `${home}/bin`);
   }
-  if (cached === "compiled") writeFileSync(machine.path(home, ".crates.toml"), "");
   machine.recorded("cargo", INSTALL_BINDGEN);
   return machine;
 }
@@ -96,26 +94,17 @@ async function chosenBindgen(machine) {
   return last.split(" ").at(-1);
 }
 
-test("wasm-bindgen is compiled once with optimized crates, also in place of a cached slow build", async (t) => {
-  for (const cached of [null, "compiled"]) {
-    const machine = await machineWithBindgen(t, cached);
-    assert.deepEqual([await chosenBindgen(machine), await chosenBindgen(machine)], ["new", "new"]);
-    assert.equal(machine.calls.length, 1);
-    assert.match(machine.calls[0], /--config profile\.release\.package\.walrus\.opt-level=2/);
-  }
+test("wasm-bindgen is compiled once with optimized crates", async (t) => {
+  const machine = await machineWithBindgen(t, null);
+  assert.deepEqual([await chosenBindgen(machine), await chosenBindgen(machine)], ["new", "new"]);
+  assert.equal(machine.calls.length, 1);
+  assert.match(machine.calls[0], /--config profile\.release\.package\.walrus\.opt-level=2/);
 });
 
-test("a downloaded wasm-bindgen is kept, and so is a slow one that cannot be replaced", async (t) => {
+test("a downloaded wasm-bindgen is kept", async (t) => {
   const downloaded = await machineWithBindgen(t, "downloaded");
   assert.equal(await chosenBindgen(downloaded), "downloaded");
   assert.deepEqual(downloaded.calls, []);
-
-  const offline = await machineWithBindgen(t, "compiled");
-  offline.recorded("cargo", "exit 101");
-  assert.equal(await chosenBindgen(offline), "compiled");
-  const calls = offline.calls;
-  assert.equal(await chosenBindgen(offline), "compiled");
-  assert.deepEqual(offline.calls, calls, "the next command does not wait for cargo again");
 });
 
 test("a wasm-bindgen that only compiles with its lock file is optimized too, and compiled once", async (t) => {

@@ -5,7 +5,7 @@ use crate::view::{ViolationView, WhyStopped, command_of, loss_reason_name, numbe
 use raftglass_node::kv::RequestTag;
 use raftglass_raft::{Decision, DurableId, Ignored, ServerId, Timer};
 use raftglass_script::script;
-use raftglass_sim::{Action, Gist, MessageSummary, NotificationKind};
+use raftglass_sim::{Gist, MessageSummary, NotificationKind};
 use serde::Serialize;
 
 /// The kind of an event and its fields. The variant name is serialized as the `kind` property.
@@ -142,8 +142,8 @@ impl EventKind {
             NotificationKind::Disconnected { server } => EventKind::Disconnect { server: server.to_string() },
             NotificationKind::Connected { server } => EventKind::Connect { server: server.to_string() },
             NotificationKind::DiskChanged { server } => EventKind::Disk { server: server.to_string() },
-            NotificationKind::Done(action) => EventKind::Action { line: api_action_line(action) },
-            // For compatibility, reported as the `ignore` decision that it was in earlier releases.
+            NotificationKind::Done(action) => EventKind::Action { line: script::print_action(action) },
+            // The candidate ignores a refusal, so it has no event of its own.
             NotificationKind::VoteRefused { candidate, voter, .. } => EventKind::from_decision(
                 candidate.to_string(),
                 &Decision::Ignore { from: *voter, because: Ignored::NothingNew },
@@ -252,15 +252,5 @@ fn timer_name(timer: Timer) -> &'static str {
     match timer {
         Timer::Election => "election",
         Timer::Heartbeat => "heartbeat",
-    }
-}
-
-/// Formats an action as a script line. For compatibility, `fake-fsync` and `real-fsync` keep their original
-/// names `lie` and `sync`, which scripts also accept.
-fn api_action_line(action: &Action) -> String {
-    match action {
-        Action::Lie { server } => format!("disk {server} lie"),
-        Action::Sync { server } => format!("disk {server} sync"),
-        _ => script::print_action(action),
     }
 }

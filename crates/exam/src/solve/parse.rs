@@ -66,7 +66,7 @@ impl AnswerOption {
 /// Decodes a file to text and, if that is not valid JSON, repairs comments, trailing commas and typographic
 /// quotes. Fails if the file is not text.
 pub(super) fn decode(bytes: &[u8]) -> Result<String, String> {
-    let text = typed::decode(bytes).map_err(|_| messages::NOT_TEXT.to_string())?;
+    let text = typed::decode(bytes).map_err(|error| raftglass_text::share_error(&error.into()))?;
     Ok(if parse_objects(&text).is_ok() { text.into_owned() } else { strict_json(&text) })
 }
 

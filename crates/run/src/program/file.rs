@@ -18,12 +18,12 @@ pub enum FileError {
 /// # Errors
 /// Returns a [`FileError`] if the file cannot be a program.
 pub fn decode_file(bytes: &[u8]) -> Result<String, FileError> {
-    // A guessed encoding could silently change the program's strings.
-    let is_certain = match bytes {
+    // `decode` tolerates undecodable comments, but saving the program would lose their text.
+    let is_intact = match bytes {
         [0xff, 0xfe, ..] | [0xfe, 0xff, ..] => bytes.len().is_multiple_of(2),
         _ => str::from_utf8(bytes).is_ok() && !bytes.contains(&0),
     };
-    let text = raftglass_input::decode(bytes).ok().filter(|_| is_certain).ok_or(FileError::NotText)?;
+    let text = raftglass_input::decode(bytes).ok().filter(|_| is_intact).ok_or(FileError::NotText)?;
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
     if bytes.len().max(text.len()) > MAX_PROGRAM_BYTES {
         Err(FileError::TooLarge)

@@ -61,8 +61,8 @@ fn other_keys_of_the_origin_are_left_alone() {
 fn the_last_run_is_remembered_until_it_is_deleted() {
     let storage = &mut TestStorage::default();
     assert_eq!(raftglass_run::last(storage), None);
-    raftglass_run::remember(storage, &run("free"));
-    raftglass_run::remember(storage, &run("lesson-3"));
+    raftglass_run::remember(storage, &run("free")).unwrap();
+    raftglass_run::remember(storage, &run("lesson-3")).unwrap();
     assert_eq!(raftglass_run::last(storage), Some(run("lesson-3")));
     raftglass_run::delete(storage, &run("free")).expect("the run is deleted");
     assert_eq!(raftglass_run::last(storage), Some(run("lesson-3")));

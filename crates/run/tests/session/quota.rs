@@ -6,9 +6,7 @@ use super::support::{
 };
 use raftglass_node::store::{Storage, StorageError};
 use raftglass_run::travel::{HistoryRebuild, Travel};
-use raftglass_run::{
-    MemoryOnlyReason, OpenResult, Persistence, Reserve, Session, delete, rename, stored_runs,
-};
+use raftglass_run::{MemoryOnlyReason, OpenResult, Persistence, Session, delete, rename, stored_runs};
 use raftglass_sim::{Action, Micros, Place, ReplayEnd};
 
 const FULL: Persistence = Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full));
@@ -192,7 +190,9 @@ fn a_new_run_without_space_leaves_no_keys_until_there_is() {
 #[test]
 fn the_filler_of_an_earlier_release_gives_way_to_a_run() {
     let mut storage = TestStorage::default();
-    Reserve::allocate(&mut storage);
+    for piece in 0..10 {
+        storage.set(&format!("raftglass/reserve/{piece}"), &".".repeat(24 * 1024).into()).unwrap();
+    }
     storage.set_capacity(Some(storage.characters()));
     assert_eq!(open_with_headroom(&storage, "free").persistence(), Persistence::Saved);
     assert_eq!(storage.keys().len(), stored_runs(&storage)[0].keys);

@@ -94,9 +94,9 @@ fn run_to_end(mut execution: ScriptExecution) -> Result<World, ShareError> {
 #[test]
 fn reports_errors_for_invalid_files() {
     let text = to_file(&export_world(&random_run(5, 10)));
-    // Truncated UTF-16, an unpaired surrogate, and a control character.
-    for bytes in [&[0xff, 0xfe, 7][..], &[0xff, 0xfe, 0, 0xd8], &[0xff, 7]] {
-        assert_eq!(from_file(bytes), Err(ShareError::NotText));
+    // An unpaired surrogate, and Windows-1250.
+    for bytes in [&[0xff, 0xfe, 0, 0xd8][..], b"> p\xf8ed \xe8as"] {
+        assert_eq!(from_file(bytes), Err(ShareError::OldEncoding { line: 1 }));
     }
     assert_eq!(parse_error("\0asm"), ShareError::NotText);
     assert_eq!(from_file(&vec![b' '; MAX_FILE_BYTES + 1]), Err(ShareError::TooLarge));

@@ -5,8 +5,9 @@ use super::line_error::{Expected, FoundText, LineError};
 use super::parser_expectations::ParseLog;
 use super::quote;
 use super::reader::{Reader, Word};
-use raftglass_input::{closing_quotes, edit_distance, half_width, is_space};
+use raftglass_input::{closing_quotes, half_width, is_space};
 use std::cmp::Reverse;
+use strsim::osa_distance;
 
 /// Maximum edit distance between a misspelled word and the keyword suggested for it. Short words have a lower
 /// limit, because almost any other short word is this close.
@@ -29,7 +30,7 @@ impl LineError {
         let name = letters(found.split('=').next().unwrap_or_default());
         let typos = |word: &str| {
             let word = letters(word);
-            if is_abbreviation(&word, &name) { 1 } else { edit_distance(&word, &name) }
+            if is_abbreviation(&word, &name) { 1 } else { osa_distance(&word, &name) }
         };
         let nearest = words.iter().map(|word| (typos(word), *word)).min()?;
         let length = name.chars().count();
@@ -73,7 +74,7 @@ fn split_keyword<'a>(text: &'a str, keywords: &[&str]) -> Option<&'a str> {
         let name = letters(&text[..end]);
         let max_typos = if name.chars().count() < LONG_KEYWORD_CHARS { 0 } else { MAX_TYPOS };
         let similar = keywords.iter().filter(|keyword| keyword.len() + max_typos >= name.len());
-        let typos = similar.map(|keyword| edit_distance(&letters(keyword), &name)).min()?;
+        let typos = similar.map(|keyword| osa_distance(&letters(keyword), &name)).min()?;
         (typos <= max_typos).then_some((typos, Reverse(end)))
     });
     let (_, Reverse(end)) = matches.min()?;

@@ -4,7 +4,6 @@ use crate::Label;
 use raftglass_practice::Kind;
 use raftglass_raft::{Index, ServerId};
 
-pub const NOT_TEXT: Label = label!("This is not a text file.");
 pub const NO_QUESTION: Label = label!("This file contains no questions.");
 /// The answer that `raftglass exam --solve` prints if no option of a question is correct.
 pub const NONE: Label = label!("none");

@@ -34,9 +34,8 @@ pub fn share_error(error: &ShareError) -> String {
         }
         ShareError::NotRead => t!("This file could not be read.").to_owned(),
         ShareError::NotText => {
-            t!("This file is not plain text. If it comes from a word processor, save it there as plain \
-                 text.")
-            .to_owned()
+            t!("This file is not plain text, or its encoding is not UTF-8. Save it as plain text in UTF-8.")
+                .to_owned()
         }
         ShareError::OldEncoding { line } => t!(
             "This file is not in UTF-8, and line {line} cannot be decoded reliably. Save the file as \

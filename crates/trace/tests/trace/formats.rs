@@ -32,6 +32,9 @@ fn encodings_colours_and_time_stamps_change_nothing() {
     }
     let wide: Vec<u8> = format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     assert_eq!(Trace::read(&wide), Trace::read(text.as_bytes()));
+    assert_eq!(Trace::read(&wide[2..]), Err(Unreadable::NotText), "without the byte-order mark");
+    let cut_surrogate = [&wide[..], b"\0\xd8"].concat();
+    assert_eq!(Trace::read(&cut_surrogate).unwrap().tests, Trace::read(text.as_bytes()).unwrap().tests);
 }
 
 /// Removes the line numbers from a fault, since they depend on the layout of the file.

@@ -384,7 +384,7 @@ fn ready(mut session: PageSession, resumes: bool, freed: usize) -> Opened {
 /// resumes.
 pub fn remember_as_last(run: &RunId) {
     if !task_runs::is_task_run(run) {
-        let result = WebStorage::local().and_then(|mut storage| run::try_remember(&mut storage, run));
+        let result = WebStorage::local().and_then(|mut storage| run::remember(&mut storage, run));
         failed_writes::check(result, text::RUN_DETAILS_NOT_SAVED);
     }
     if let Some(history) = history() {

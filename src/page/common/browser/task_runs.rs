@@ -47,7 +47,7 @@ pub fn take_last_task() -> Option<RunId> {
     let is_own = |run: &RunId| run.is_generated() && !run.is_of_script() && !is_task_run(run);
     // The times have the same number of digits, so they compare as text.
     match run::run_names(&storage).into_iter().filter(is_own).max_by_key(|run| run_note(run, LAST_USED_KEY)) {
-        Some(own) => failed_writes::check(run::try_remember(&mut storage, &own), text::RUN_DETAILS_NOT_SAVED),
+        Some(own) => failed_writes::check(run::remember(&mut storage, &own), text::RUN_DETAILS_NOT_SAVED),
         None => run::forget_last(&mut storage).ok()?,
     }
     let task = Browser.stored_task(&last)?;

@@ -66,10 +66,8 @@ impl Notes {
     /// file is not recognized as test output.
     pub(crate) async fn read(bytes: &[u8], pause: &mut impl Pause) -> Option<Notes> {
         let beginning = bytes.get(..SNIFF_BYTES).unwrap_or(bytes);
-        // The cut may split a multi-byte character.
-        let beginning = typed::decode(beginning).unwrap_or_else(|_| String::from_utf8_lossy(beginning));
-        let source = detect_source(&beginning)?;
-        let text = typed::decode(bytes).unwrap_or_else(|_| String::from_utf8_lossy(bytes));
+        let source = detect_source(&typed::decode_lossy(beginning))?;
+        let text = typed::decode_lossy(bytes);
         let (mut notes, mut ranked) = (Vec::new(), false);
         if source == Source::TesterPage {
             (notes, ranked) = annotations(&text);

@@ -3,9 +3,9 @@
 //! A document's vector is the centroid of its lines' vectors (Rocchio classification).
 
 use super::stems::{MIN_PREFIX, is_stop_word, tokenize};
-use raftglass_input::edit_distance;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
+use strsim::osa_distance;
 
 /// Weight of a pair of words, where a word's is 1.
 const PAIR_WEIGHT: f64 = 0.5;
@@ -122,7 +122,7 @@ impl Ranking {
         let is_corrected = CORRECTED_LENGTHS.contains(&word.len());
         let is_meant = |known: &str| {
             known.starts_with(&word)
-                || is_corrected && known.starts_with(&word[..1]) && edit_distance(known, &word) == 1
+                || is_corrected && known.starts_with(&word[..1]) && osa_distance(known, &word) == 1
         };
         let candidates = self.terms.iter().filter(|(known, term)| term.is_keyword && is_meant(known));
         if let Some((meant, _)) = candidates.max_by_key(|(_, term)| term.lines) {
