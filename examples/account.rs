@@ -1,7 +1,10 @@
 //! A bank account service with typed commands and replies. Runs one server and its client in a single
 //! process.
 //!
-//! `cargo run --example account --no-default-features --features json`
+//! ```sh
+//! cargo run --example account --no-default-features --features json -- create  # once
+//! cargo run --example account --no-default-features --features json
+//! ```
 
 use raftglass::node::Replicated;
 use raftglass::node::tcp::{Client, Json, Server, Settings, TypedClient, TypedStateMachine};
@@ -40,6 +43,9 @@ impl TypedStateMachine for Account {
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     let id = ServerId::new(1).ok_or("invalid server ID")?;
     let settings = Settings::new(id, "127.0.0.1:0", [], env::temp_dir().join("raftglass-account"));
+    if env::args().nth(1).as_deref() == Some("create") {
+        return Ok(settings.create_directory()?);
+    }
     let server = Server::start(settings, Replicated::new(Json(Account(0))))?;
     let servers = [server.address().to_string()];
     thread::Builder::new().spawn(move || server.run())?;

@@ -1,7 +1,7 @@
 //! A replicated counter that drives three nodes by hand in one process.
 //!
 //! Each run adds one to the counter. The logs are files in the temporary directory, so the value survives a
-//! restart.
+//! restart. Create them with the first run: `cargo run --example counter -- --create`.
 
 // This example needs files, which browsers do not have.
 #![cfg_attr(target_arch = "wasm32", no_main)]
@@ -28,7 +28,10 @@ type Server = Node<ManualHost<LogFile>, Sessions<Counter>, ()>;
 
 /// Starts a node from its log file. Each node gets a different election timeout, so that S1 times out first.
 fn start(id: ServerId) -> Result<Server, Box<dyn Error>> {
-    let file = LogFile::open(&env::temp_dir().join("raftglass-counter").join(id.to_string()))?;
+    let directory = env::temp_dir().join("raftglass-counter").join(id.to_string());
+    let is_first_start = env::args().any(|argument| argument == "--create");
+    let file = if is_first_start { LogFile::create(&directory) } else { LogFile::open(&directory) };
+    let file = file.map_err(|error| format!("{error}. Pass --create at the first run only"))?;
     let durable = file.recover()?;
     let host = ManualHost::new(file, Duration::from_millis(150 * u64::from(id.number())));
     let service = Sessions::new(Counter(0));

@@ -1,8 +1,9 @@
 //! A complete lock service over TCP: state machine, server and client.
 //!
-//! Start servers 1, 2 and 3 in separate terminals, each with its own directory. Then send a command:
+//! Create a directory for each of the servers 1, 2 and 3, once. Start them in separate terminals, and send a command:
 //!
 //! ```sh
+//! cargo run --example lock_server -- create 1 127.0.0.1:5001,127.0.0.1:5002,127.0.0.1:5003 /tmp/lock1
 //! cargo run --example lock_server -- serve 1 127.0.0.1:5001,127.0.0.1:5002,127.0.0.1:5003 /tmp/lock1
 //! cargo run --example lock_server -- ask 127.0.0.1:5001,127.0.0.1:5002,127.0.0.1:5003 lock printer anna
 //! ```
@@ -46,18 +47,25 @@ impl StateMachine for Locks {
     }
 }
 
+/// Returns the settings of the server with this number, among the comma-separated addresses of all servers.
+fn settings(number: &str, servers: &str, data: &str) -> Result<Settings, Box<dyn Error>> {
+    let id = ServerId::new(number.parse()?).ok_or("servers are numbered from 1")?;
+    let mut servers: BTreeMap<ServerId, String> =
+        (1..=u8::MAX).filter_map(ServerId::new).zip(servers.split(',').map(String::from)).collect();
+    let listen = servers.remove(&id).ok_or("the list has no address for this server")?;
+    Ok(Settings::new(id, listen, servers, data))
+}
+
 fn main() -> Result<(), Box<dyn Error>> {
     let args: Vec<String> = std::env::args().skip(1).collect();
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
     match args[..] {
-        ["serve", number, servers, data_dir] => {
-            let id = ServerId::new(number.parse()?).ok_or("servers are numbered from 1")?;
-            let mut servers: BTreeMap<ServerId, String> =
-                (1..=u8::MAX).filter_map(ServerId::new).zip(servers.split(',').map(String::from)).collect();
-            let listen = servers.remove(&id).ok_or("the list has no address for this server")?;
-            let settings = Settings::new(id, listen, servers, data_dir);
+        ["create", number, servers, data] => Ok(settings(number, servers, data)?.create_directory()?),
+        ["replace", number, servers, data] => Ok(settings(number, servers, data)?.create_replacement()?),
+        ["serve", number, servers, data] => {
+            let settings = settings(number, servers, data)?;
             let server = Server::start(settings, Replicated::new(Locks::default()))?;
-            println!("{id} listens at {}", server.address());
+            println!("S{number} listens at {}", server.address());
             Err(server.run().into())
         }
         ["ask", servers, ref command @ ..] => {
@@ -69,6 +77,6 @@ fn main() -> Result<(), Box<dyn Error>> {
             println!("{answer}");
             Ok(())
         }
-        _ => Err("usage: `serve NUMBER ADDRESS,… FOLDER` or `ask ADDRESS,… COMMAND`".into()),
+        _ => Err("usage: `create|replace|serve NUMBER ADDRESS,… FOLDER` or `ask ADDRESS,… COMMAND`".into()),
     }
 }

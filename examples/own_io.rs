@@ -1,4 +1,4 @@
-//! Three servers on a network and disks of their own: channels of bytes, and one text file each.
+//! Three servers on a network and disks of their own: channels of bytes, and two text files each.
 //!
 //! Each run adds one to a counter. The files are in the temporary directory, so the value survives a restart.
 //! Create them with the first run: `cargo run --example own_io -- --create`.
@@ -9,7 +9,7 @@
 
 use raftglass::handle::{Config, Handle, Inbox, Network, Persister, StateMachine, propose_to_leader};
 use raftglass::node::Packet;
-use raftglass::raft::{Durable, Entry, Index, Log, Payload, ServerId, ServerSet, Term, Write};
+use raftglass::raft::{Durable, Entry, Index, Payload, ServerId, ServerSet, Term, Write};
 use std::error::Error;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write as _};
@@ -47,35 +47,58 @@ impl Network for Channels {
     }
 }
 
-/// A directory with one file. Its first line has the term and the vote. Each further line is an entry: its term and,
-/// unless it is a no-op, its bytes.
+/// A directory with two files. `owner` names the server and the members. The first line of `state` has the term and the
+/// vote. Each further line is an entry: its term and, unless it is a no-op, its bytes.
 ///
-/// Each write replaces the file. For a long log, store only the entries from `Write::changed_from` on.
+/// Each write replaces `state`. For a long log, store only the entries from `Write::changed_from` on.
 struct TextDisk {
     directory: PathBuf,
     /// Only the operator knows this. A missing file may as well mean a wrong path.
     is_first_start: bool,
 }
 
+impl TextDisk {
+    /// Refuses another server's disk, with which this one could vote twice, and other members, whose majority differs.
+    fn check_owner(&self, id: ServerId, members: ServerSet) -> io::Result<()> {
+        let owner = format!("{id} of {:?}", Vec::from_iter(members.iter().map(ServerId::number)));
+        match fs::read_to_string(self.directory.join("owner")) {
+            Ok(stored) if stored == owner => Ok(()),
+            Ok(stored) => Err(io::Error::other(format!(
+                "{} belongs to {stored}, not to {owner}. Each server needs its own disk, and the members cannot change",
+                self.directory.display()
+            ))),
+            Err(error) if error.kind() == ErrorKind::NotFound => self.replace_file("owner", &owner),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Replaces a file atomically and durably.
+    fn replace_file(&self, name: &str, text: &str) -> io::Result<()> {
+        let temporary = self.directory.join(format!("{name}.new"));
+        let mut file = File::create(&temporary)?;
+        file.write_all(text.as_bytes())?;
+        file.sync_all()?;
+        fs::rename(temporary, self.directory.join(name))?;
+        // The rename is durable only once the directory is flushed.
+        if cfg!(unix) { File::open(&self.directory)?.sync_all() } else { Ok(()) }
+    }
+}
+
 impl Persister for TextDisk {
-    fn load(&mut self, _: ServerId, _: ServerSet) -> io::Result<Durable> {
+    fn load(&mut self, id: ServerId, members: ServerSet) -> io::Result<Durable> {
         let file = self.directory.join("state");
         let error = |problem| io::Error::other(format!("{} {problem}", file.display()));
         match (file.try_exists()?, self.is_first_start) {
-            (true, false) => parse(&fs::read_to_string(&file)?).ok_or_else(|| error("is damaged")),
-            (true, true) => Err(error("exists already. Run without --create")),
-            (false, false) => Err(error("is missing. If this is the first run, pass --create")),
+            (true, false) => {}
+            (true, true) => return Err(error("exists already. Run without --create")),
+            (false, false) => return Err(error("is missing. If this is the first run, pass --create")),
             (false, true) => {
                 fs::create_dir_all(&self.directory)?;
-                self.save(&Write {
-                    term: Term::ZERO,
-                    vote: None,
-                    log: Log::default(),
-                    changed_from: Index(1),
-                })?;
-                Ok(Durable::default())
+                self.replace_file("state", "0 0\n")?;
             }
         }
+        self.check_owner(id, members)?;
+        parse(&fs::read_to_string(&file)?).ok_or_else(|| error("is damaged"))
     }
 
     fn save(&mut self, write: &Write) -> io::Result<()> {
@@ -86,12 +109,7 @@ impl Persister for TextDisk {
                 Payload::Command(bytes) => format!("{term} {:?}\n", &bytes[..]),
             };
         }
-        let mut file = File::create(self.directory.join("state.new"))?;
-        file.write_all(text.as_bytes())?;
-        file.sync_all()?;
-        fs::rename(self.directory.join("state.new"), self.directory.join("state"))?;
-        // The rename is durable only once the directory is flushed.
-        if cfg!(unix) { File::open(&self.directory)?.sync_all() } else { Ok(()) }
+        self.replace_file("state", &text)
     }
 }
 

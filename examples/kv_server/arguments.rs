@@ -3,6 +3,7 @@
 use raftglass::kv::Command;
 use raftglass::node::tcp::{ClusterName, Settings};
 use raftglass::raft::ServerId;
+use raftglass::store::Quorum;
 use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::fmt;
@@ -14,15 +15,19 @@ use std::time::Duration;
 pub const HELP: &str = "\
 A key-value store on Raft. Each server is a process.
 
+kv_server create --id N --peers N=ADDRESS,... --data DIRECTORY
+    Creates the directory of a server that has never run. Do this once, never in a start script.
+
+kv_server replace --id N --peers N=ADDRESS,... --data DIRECTORY
+    Creates the directory of a server whose data is permanently lost. It rejoins while all others are up.
+
 kv_server --id N --listen ADDRESS --peers N=ADDRESS,... --data DIRECTORY [OPTION...]
     Runs a server. It can be killed at any moment; restarted with the same directory, it recovers.
     --id N                    server ID, 1 to 63
     --listen ADDRESS          address for servers and clients: HOST:PORT, or :PORT on this machine; port 0
                               picks a free port
     --peers N=ADDRESS,...     all other servers of the cluster; without this option, it is the only server
-    --data DIRECTORY          data directory, for this server only; created if it does not exist
-    --existing                refuse to start without existing data, even if no other server knows this one
-    --replace                 rejoin with an empty directory after permanent data loss; all others must be up
+    --data DIRECTORY          data directory, for this server only
     --election-timeout A..B   range of the random election timeout in milliseconds (500..1000)
     --heartbeat MILLISECONDS  time between heartbeats (100, or half of a shorter election timeout)
     --trace FILE              append the server's replies, for `raftglass check FILE`; all servers on one machine
@@ -37,8 +42,10 @@ kv_server client --servers ADDRESS,... [--cluster NAME] [--timeout SECONDS] COMM
                               status: the state of each server
     Exit status: 0 on success, 1 if there is no reply, 2 on a usage error, 3 if the key is not found.
 
-kv_server copy --data DIRECTORY --servers ADDRESS,... [--cluster NAME] [--timeout SECONDS]
-    Copies all key-value pairs of a stopped server to another cluster, which then has a short log.
+kv_server copy --data DIRECTORY,... --servers ADDRESS,... [--survivors] [--cluster NAME] [--timeout SECONDS]
+    Copies all key-value pairs of a stopped cluster to a new, empty one, which then has a short log.
+    --data DIRECTORY,...      the data directories of a majority of the stopped servers
+    --survivors               accept fewer, because the others are lost; acknowledged writes may be missing
 ";
 
 /// A parsed command line.
@@ -46,14 +53,18 @@ kv_server copy --data DIRECTORY --servers ADDRESS,... [--cluster NAME] [--timeou
 pub enum Arguments {
     /// Print [`HELP`].
     Help,
+    /// Create the data directory for a first start.
+    Create(Box<Settings>),
+    /// Create the data directory that replaces a lost one.
+    Replace(Box<Settings>),
     /// Run a server.
     Serve(Box<ServerOptions>),
     /// Send a command to the cluster.
     Request { target: Target, command: Command },
     /// Print the status of each server.
     Status { servers: Vec<String> },
-    /// Copy the key-value pairs of a stopped server into another cluster.
-    Copy { data: PathBuf, target: Target },
+    /// Copy the key-value pairs of a stopped cluster into a new one.
+    Copy { data: Vec<PathBuf>, quorum: Quorum, target: Target },
 }
 
 /// The cluster to which a client sends its commands.
@@ -98,7 +109,9 @@ pub fn parse(args: impl IntoIterator<Item = OsString>) -> Result<Arguments, Usag
     let args = args.into_iter().map(text).collect::<Result<Vec<String>, UsageError>>()?;
     let (subcommand, flags) = match args.split_first() {
         None => return usage_error("no arguments given"),
-        Some((first, rest)) if ["client", "copy"].contains(&first.as_str()) => (first.as_str(), rest),
+        Some((first, rest)) if ["client", "copy", "create", "replace"].contains(&first.as_str()) => {
+            (first.as_str(), rest)
+        }
         Some(_) => ("", &*args),
     };
     if has_help_flag(flags) {
@@ -107,7 +120,13 @@ pub fn parse(args: impl IntoIterator<Item = OsString>) -> Result<Arguments, Usag
     match subcommand {
         "client" => parse_client(flags),
         "copy" => parse_copy(flags),
-        _ => parse_server(flags).map(|options| Arguments::Serve(Box::new(options))),
+        "create" => {
+            parse_server(flags, Some(":0")).map(|options| Arguments::Create(Box::new(options.settings)))
+        }
+        "replace" => {
+            parse_server(flags, Some(":0")).map(|options| Arguments::Replace(Box::new(options.settings)))
+        }
+        _ => parse_server(flags, None).map(|options| Arguments::Serve(Box::new(options))),
     }
 }
 
@@ -118,16 +137,14 @@ fn has_help_flag(mut args: &[String]) -> bool {
         if first == "--help" || first == "-h" {
             return true;
         }
-        let values = usize::from(!SWITCHES.contains(&first.as_str()));
+        let values = usize::from(first != SURVIVORS);
         args = rest.get(values..).unwrap_or_default();
     }
     false
 }
 
-/// Flags that take no value.
-const SWITCHES: [&str; 2] = [EXISTING, REPLACE];
-const EXISTING: &str = "--existing";
-const REPLACE: &str = "--replace";
+/// The only flag that takes no value.
+const SURVIVORS: &str = "--survivors";
 
 /// The leading `--name value` pairs of a command line, and the remaining arguments.
 struct Flags<'a> {
@@ -143,7 +160,7 @@ impl<'a> Flags<'a> {
                 return usage_error(format!("unknown option {name}"));
             }
             let (value, rest) = match rest.split_first() {
-                _ if SWITCHES.contains(&name.as_str()) => ("", rest),
+                _ if name == SURVIVORS => ("", rest),
                 Some((value, rest)) => (value.as_str(), rest),
                 None => return usage_error(format!("{name} requires a value")),
             };
@@ -171,25 +188,16 @@ impl<'a> Flags<'a> {
     }
 }
 
-fn parse_server(args: &[String]) -> Result<ServerOptions, UsageError> {
-    let known = [
-        "--id",
-        "--listen",
-        "--peers",
-        "--data",
-        EXISTING,
-        REPLACE,
-        "--election-timeout",
-        "--heartbeat",
-        "--trace",
-    ];
+/// Parses the options of a server. `create` and `replace` accept the same ones, and have a `default_listen`.
+fn parse_server(args: &[String], default_listen: Option<&str>) -> Result<ServerOptions, UsageError> {
+    let known = ["--id", "--listen", "--peers", "--data", "--election-timeout", "--heartbeat", "--trace"];
     let flags = Flags::parse(args, &known)?;
     if let Some(arg) = flags.rest.first() {
         return usage_error(format!("unexpected argument `{arg}`"));
     }
     let id = flags.required("--id")?;
     let Some(id) = parse_server_id(id) else { return usage_error(format!("invalid value `{id}` for --id")) };
-    let listen = flags.required("--listen")?;
+    let listen = flags.required("--listen").or_else(|error| default_listen.ok_or(error))?;
     let timeout = flags.optional("--election-timeout", 500..=1000, parse_range)?;
     let Some(listen) = parse_address(listen) else {
         return usage_error(format!("invalid value `{listen}` for --listen"));
@@ -205,8 +213,6 @@ fn parse_server(args: &[String]) -> Result<ServerOptions, UsageError> {
         );
     }
     let mut settings = Settings::new(id, listen, peers, flags.required("--data")?);
-    settings.existing = flags.values.contains_key(EXISTING);
-    settings.replace = flags.values.contains_key(REPLACE);
     settings.heartbeat = Duration::from_millis(heartbeat);
     settings.election_timeout =
         Duration::from_millis(*timeout.start())..=Duration::from_millis(*timeout.end());
@@ -226,12 +232,14 @@ fn parse_target(flags: &Flags) -> Result<Target, UsageError> {
 }
 
 fn parse_copy(args: &[String]) -> Result<Arguments, UsageError> {
-    let flags = Flags::parse(args, &["--data", "--servers", "--cluster", "--timeout"])?;
+    let flags = Flags::parse(args, &["--data", SURVIVORS, "--servers", "--cluster", "--timeout"])?;
     if let Some(arg) = flags.rest.first() {
         return usage_error(format!("unexpected argument `{arg}`"));
     }
     let target = parse_target(&flags)?;
-    Ok(Arguments::Copy { data: flags.required("--data")?.into(), target })
+    let data = flags.required("--data")?.split(',').map(PathBuf::from).collect();
+    let quorum = if flags.values.contains_key(SURVIVORS) { Quorum::Survivors } else { Quorum::Majority };
+    Ok(Arguments::Copy { data, quorum, target })
 }
 
 fn parse_client(args: &[String]) -> Result<Arguments, UsageError> {

@@ -56,13 +56,16 @@ impl TextService for Store {
         }
     }
 
-    /// Returns the number of pairs and a checksum, such as `pairs 9 state 1f0e…`. Servers with equal data
-    /// have equal checksums.
     fn status(&self) -> String {
-        format!("pairs {} state {:016x}", self.kv.pairs().len(), self.kv.checksum())
+        summary(&self.kv)
     }
 
     fn failure(&self) -> Option<String> {
         self.failure.clone()
     }
+}
+
+/// Returns the number of pairs and a checksum, such as `pairs 9 state 1f0e…`. Equal data has equal checksums.
+pub fn summary(kv: &KvStore) -> String {
+    format!("pairs {} state {:016x}", kv.pairs().len(), kv.checksum())
 }

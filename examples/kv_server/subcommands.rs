@@ -1,4 +1,4 @@
-//! Runs the subcommands of `kv_server`: the server, the client, `status` and `copy`.
+//! Runs the subcommands of `kv_server`: the server, the client, `create`, `replace`, `status` and `copy`.
 
 use crate::arguments::{Arguments, HELP, ServerOptions, Target, parse};
 use crate::client::Client;
@@ -23,10 +23,12 @@ const EXIT_NOT_FOUND: u8 = 3;
 pub fn run(args: impl IntoIterator<Item = OsString>) -> ExitCode {
     match parse(args) {
         Ok(Arguments::Help) => print_line(HELP.trim_end(), ExitCode::SUCCESS),
+        Ok(Arguments::Create(settings)) => report_creation(settings.create_directory()),
+        Ok(Arguments::Replace(settings)) => report_creation(settings.create_replacement()),
         Ok(Arguments::Serve(options)) => run_server(*options),
         Ok(Arguments::Request { target, command }) => run_client(target, command),
         Ok(Arguments::Status { servers }) => print_status(servers),
-        Ok(Arguments::Copy { data, target }) => match copy(&data, target) {
+        Ok(Arguments::Copy { data, quorum, target }) => match copy(&data, quorum, target) {
             Ok(pairs) => print_line(&format!("{pairs} pairs"), ExitCode::SUCCESS),
             Err(error) => {
                 print_error(error);
@@ -58,6 +60,12 @@ fn print_error(line: impl std::fmt::Display) {
     let _ = writeln!(io::stderr(), "{line}");
 }
 
+fn report_creation(result: Result<(), Failure>) -> ExitCode {
+    let Err(failure) = result else { return ExitCode::SUCCESS };
+    print_error(failure_message(&failure));
+    ExitCode::FAILURE
+}
+
 fn run_server(options: ServerOptions) -> ExitCode {
     let (id, server_log) = (options.settings.id, options.settings.journal.clone());
     match start_server(options) {
@@ -80,17 +88,15 @@ fn start_server(options: ServerOptions) -> Result<Server<Store>, String> {
             .map_err(|error| format!("cannot write a trace to {}: {error}", file.display()))?;
         settings.watch(move |event| trace.record(event));
     }
-    Server::start(settings, Store::default()).map_err(|failure| match failure {
-        Failure::NoDisk(_) => {
-            format!("{failure} To start a new server there, empty the directory and omit --existing.")
-        }
-        failure => failure_message(&failure),
-    })
+    Server::start(settings, Store::default()).map_err(|failure| failure_message(&failure))
 }
 
-/// Formats a failure, with the command-line flag in place of the library's setting name.
+/// Formats a failure, with the subcommands in place of the library's methods.
 fn failure_message(failure: &Failure) -> String {
-    failure.to_string().replace("the setting `replace`", "--replace")
+    let message = failure.to_string();
+    message
+        .replace("`create_directory`", "`kv_server create`")
+        .replace("`create_replacement`", "`kv_server replace`")
 }
 
 fn run_client(target: Target, command: Command) -> ExitCode {

@@ -28,7 +28,7 @@ fn handles_recover_every_command_from_their_own_directories() {
     }
     let network = LocalNetwork::new();
     let start = |config, directory| {
-        Handle::start(config, network.clone(), FileDisk::new(copy.join(directory)), Words(Vec::new()))
+        Handle::start(config, network.clone(), FileDisk::open(copy.join(directory)), Words(Vec::new()))
     };
     assert!(start(Config::new(1, 1..=5), "S1").is_err(), "the recorded members are ignored");
 

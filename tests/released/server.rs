@@ -37,7 +37,7 @@ fn assert_goes_on(name: &str) {
     cluster.converged();
     let member = fs::read_to_string(cluster.disk(1).join("member")).unwrap();
     assert!(member.contains("\ncluster "), "its cluster has a name now: {member}");
-    // The file marks the end of the entries of earlier versions, so it must not follow the growing log.
+    // A rollback needs the file unchanged.
     for server in 1..=3 {
         if let Ok(upgrade) = fs::read_to_string(released.join(format!("S{server}/upgrade"))) {
             let current = fs::read_to_string(cluster.disk(server).join("upgrade")).unwrap();

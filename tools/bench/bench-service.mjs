@@ -3,7 +3,7 @@
 //
 // bench-service.mjs KV_SERVER FOLDER [ROUNDS]
 
-import { spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, rmSync } from "node:fs";
 import { connect, createServer } from "node:net";
@@ -35,6 +35,7 @@ async function freePort() {
 async function start(id, ports) {
   const peers = ports.map((port, place) => `${place + 1}=127.0.0.1:${port}`).filter((_, place) => place + 1 !== id);
   const line = ["--id", id, "--listen", `127.0.0.1:${ports[id - 1]}`, "--peers", peers.join(","), "--data", join(folder, `S${id}`)];
+  execFileSync(program, ["create", ...line.map(String)]);
   const server = spawn(program, line.map(String), { stdio: ["ignore", "pipe", "ignore"] });
   await once(server.stdout, "data");
   return server;

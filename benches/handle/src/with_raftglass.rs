@@ -41,6 +41,7 @@ pub fn tcp_round(runtime: &Runtime, clients: usize, folder: &Path) -> Round {
         let members = ServerSet::up_to(3).iter().zip(addresses.clone());
         let mut settings = Settings::new(id, &addresses[id.position()], members, folder.join(id.to_string()));
         settings.journal = Journal::new(|_| {});
+        settings.create_directory().expect("the directory is new");
         Server::start(settings, Replicated::new(machine)).and_then(Server::spawn).expect("the server starts")
     })
 }

@@ -31,10 +31,6 @@ impl StateMachine for List {
     fn check(command: &[u8]) -> Result<(), String> {
         if command == b"invalid" { Err("not valid".into()) } else { Ok(()) }
     }
-
-    fn continues_after_panic(&self, command: &[u8]) -> bool {
-        command != b"fatal panic"
-    }
 }
 
 fn config(id: u8, size: u8) -> Config {
@@ -90,10 +86,6 @@ fn invalid_requests_fail_alone() {
     let error = |command: &[u8]| server.propose(command).wait().unwrap_err().to_string();
     assert_eq!(error(b"invalid"), "rejected: not valid");
     assert_eq!(error(&vec![0; (1 << 20) + 1]), "rejected: command too large: 1048577 bytes (limit 1048576)");
-    assert!(
-        error(b"panic")
-            .ends_with("entry 3 may be partly executed, because the service panicked: as requested")
-    );
     assert!(matches!(server.read(|list| list.0[9].len()).wait(), Err(Error::Rejected(_))));
     let clone = server.clone();
     let nested = server.read(move |_| clone.read(|_| ()).wait()).wait();
@@ -102,7 +94,7 @@ fn invalid_requests_fail_alone() {
 }
 
 #[test]
-fn fatal_panic_or_disk_error_stops_the_server_with_its_reason() {
+fn panic_or_disk_error_stops_the_server_with_its_reason() {
     /// Fails at the third entry, which follows the no-op and the registration.
     struct SmallDisk(fn() -> io::Error);
 
@@ -121,10 +113,10 @@ fn fatal_panic_or_disk_error_stops_the_server_with_its_reason() {
         (single(SmallDisk(|| io::ErrorKind::StorageFull.into())), "the storage is full"),
         (single(SmallDisk(|| panic!("a bug"))), "a bug"),
     ] {
-        let answer = server.propose("fatal panic").wait();
-        assert!(matches!(&answer, Err(Error::OutcomeUnknown(text)) if text.ends_with(reason)), "{answer:?}");
+        let answer = server.propose("panic").wait();
+        assert!(matches!(&answer, Err(Error::OutcomeUnknown(text)) if text.contains(reason)), "{answer:?}");
         let failure = server.stopped().wait().unwrap_err();
-        assert!(matches!(&failure, Error::Failed(text) if text.ends_with(reason)), "{failure}");
+        assert!(matches!(&failure, Error::Failed(text) if text.contains(reason)), "{failure}");
         assert_eq!(server.propose("x").wait(), Err(failure.clone()));
         assert_eq!(propose_to_leader(&[server], "x"), Err(failure));
     }

@@ -8,10 +8,11 @@ mod tcp;
 mod tcp_clients;
 pub mod tcp_cluster;
 mod tcp_divergence;
+mod tcp_first_start;
 mod tcp_handle;
 pub mod tcp_in_process;
+mod tcp_new_log;
 mod tcp_stateful_service;
-mod tcp_upgrade;
 mod timed_cluster;
 
 use raftglass_node::node::{Disk, ManualHost, Node, Packet, Reply, Service, Sessions, Stale, Written};

@@ -2,7 +2,6 @@
 
 mod corruption;
 mod crashes;
-mod file_store_crashes;
 mod format;
 mod log_file;
 mod log_file_verdicts;

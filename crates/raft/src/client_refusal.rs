@@ -6,6 +6,7 @@ use std::fmt;
 /// The error returned when a server refuses a command, a read or a leadership transfer. Its state is
 /// unchanged.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
 pub enum Refusal {
     /// The server is not the leader.
     NotLeader {
@@ -27,13 +28,8 @@ pub enum Refusal {
         /// The server that was chosen.
         server: ServerId,
     },
-}
-
-impl Refusal {
-    /// The error for an empty list of commands, which has no last entry to return. No other refusal has a
-    /// bound of 0, which means no limit. This is not a variant of its own because adding one would break
-    /// exhaustive matches.
-    pub const NO_COMMANDS: Refusal = Refusal::TooManyUncommitted { bound: 0 };
+    /// The list of commands is empty, so there is no last entry to return.
+    NoCommands,
 }
 
 impl fmt::Display for Refusal {
@@ -42,7 +38,7 @@ impl fmt::Display for Refusal {
             Refusal::NotLeader { leader: Some(leader) } => write!(f, "not the leader; {leader} is"),
             Refusal::NotLeader { leader: None } => write!(f, "not the leader, and none is known"),
             Refusal::HandingOver { to } => write!(f, "leadership is being transferred to {to}"),
-            Refusal::NO_COMMANDS => f.write_str("no commands to propose"),
+            Refusal::NoCommands => f.write_str("no commands to propose"),
             Refusal::TooManyUncommitted { bound } => {
                 write!(f, "too many uncommitted commands (limit {bound})")
             }

@@ -215,7 +215,7 @@ impl Raft {
     ///
     /// # Errors
     /// Returns a [`Refusal`] and changes nothing if this server is not the leader, is transferring its
-    /// leadership, or would exceed [`Options::max_uncommitted_entries`]. Returns [`Refusal::NO_COMMANDS`] if
+    /// leadership, or would exceed [`Options::max_uncommitted_entries`]. Returns [`Refusal::NoCommands`] if
     /// `commands` is empty. A batch that exceeds the limit by itself is refused even by an idle leader.
     pub fn propose_all<C: Into<Command>>(
         &mut self,
@@ -224,7 +224,7 @@ impl Raft {
     ) -> Result<EntryId, Refusal> {
         self.check_can_propose(commands.len())?;
         if commands.len() == 0 {
-            return Err(Refusal::NO_COMMANDS);
+            return Err(Refusal::NoCommands);
         }
         self.append_own(commands.map(|command| Payload::Command(command.into())), output);
         self.persist_changes(output);

@@ -5,7 +5,7 @@ use super::engine::check;
 use super::mutation::Mutations;
 use bolero::TypeGenerator;
 use raftglass::raft::{Durable, Entry, Term};
-use raftglass::store::{self, Directory, FileStore, Storage};
+use raftglass::store::{self, Directory, LogFile};
 use std::collections::BTreeMap;
 use std::io::{Error, ErrorKind, Result};
 
@@ -45,6 +45,33 @@ impl Directory for Files {
     }
 
     fn flush_names(&mut self) -> Result<()> {
+        Ok(())
+    }
+
+    fn append(&mut self, name: &str, bytes: &[u8]) -> Result<()> {
+        self.write(name, &[&self.read(name)?, bytes].concat())
+    }
+
+    fn cut(&mut self, name: &str, length: u64) -> Result<()> {
+        let mut bytes = self.read(name)?;
+        bytes.truncate(length as usize);
+        self.write(name, &bytes)
+    }
+
+    fn overwrite(&mut self, name: &str, bytes: &[u8]) -> Result<()> {
+        self.write(name, &[bytes, self.read(name)?.get(bytes.len()..).unwrap_or_default()].concat())
+    }
+
+    fn settle(&mut self, _: &str) -> Result<()> {
+        Ok(())
+    }
+
+    /// The first release did not mark its directories.
+    fn used(&self) -> Result<bool> {
+        Ok(false)
+    }
+
+    fn mark_used(&mut self, _: bool) -> Result<()> {
         Ok(())
     }
 }
@@ -99,13 +126,15 @@ fn damaged_files_are_read_as_they_were_or_refused() {
                 CorruptionKind::Removed => drop(files.0.remove(name)),
             }
         }
-        let store = FileStore::with_directory(files).expect("these files can be read");
-        match store::recover(&store) {
+        let names: Vec<String> = files.0.keys().map(|name| name.replace('-', "/")).collect();
+        let file = LogFile::with_directory(files).expect("these files can be read");
+        match file.recover() {
             // No file has the name of a cell any more. Detecting the other files is the host's job.
-            Ok(found) if store.keys().is_empty() => assert_eq!(found, Durable::default()),
+            Ok(found) if file.is_new() => assert_eq!(found, Durable::default()),
             Ok(found) => assert_eq!(found, disk),
             Err(error) => {
-                let known = store.get(&error.cell).is_some() || error.found == store::FoundContent::Nothing;
+                let known =
+                    names.contains(&error.cell.to_string()) || error.found == store::FoundContent::Nothing;
                 assert!(known, "{error} names a cell");
             }
         }

@@ -2,7 +2,7 @@
 //! server's clients.
 
 use super::client::Client;
-use super::process::{Process, place, program};
+use super::process::{Process, place, prepare, program};
 use super::waiting::wait_for;
 use raftglass::kv::ClientId;
 use raftglass_test_support::elections::{Elections, NO_TIMEOUT};
@@ -30,6 +30,7 @@ pub struct Cluster {
 /// The parsed status line of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Status {
+    pub has_joined: bool,
     pub is_leader: bool,
     pub term: u64,
     /// The applied index and the checksum of the data.
@@ -68,7 +69,16 @@ impl Cluster {
             restarts: 0,
             election_timeout,
         };
-        cluster.servers().for_each(|server| cluster.restart(server));
+        for server in cluster.servers() {
+            if !cluster.disk(server).exists() {
+                cluster.prepare("create", server);
+            }
+            cluster.restart(server);
+        }
+        // A new server needs all others until it has joined.
+        for server in cluster.servers() {
+            wait_for("a server to join", || cluster.status(server).filter(|status| status.has_joined));
+        }
         cluster
     }
 
@@ -88,21 +98,21 @@ impl Cluster {
         self.client_proxies.iter().map(|proxy| proxy.address.to_string()).collect()
     }
 
-    /// Starts a server on its existing directory.
-    pub fn restart(&mut self, server: usize) {
-        self.restart_with(server, &[]);
+    /// Runs the step `create` or `replace` for a server.
+    pub fn prepare(&self, step: &str, server: usize) {
+        prepare(step, &self.command(server)).expect("the server has not joined");
     }
 
-    /// Starts a server on its existing directory, with additional flags.
-    pub fn restart_with(&mut self, server: usize, flags: &[&str]) {
-        let process = self.try_start(server, flags).unwrap_or_else(|(status, log)| panic!("{status}: {log}"));
+    /// Starts a server on its existing directory.
+    pub fn restart(&mut self, server: usize) {
+        let process = self.try_start(server).unwrap_or_else(|(status, log)| panic!("{status}: {log}"));
         self.set_target(server, Some(process.address));
         self.running.insert(server, process);
     }
 
     /// Starts a server that is expected to exit, before or soon after it listens. Returns its server log.
     pub fn start_error(&mut self, server: usize) -> String {
-        match self.try_start(server, &[]) {
+        match self.try_start(server) {
             Err((_, log)) => log,
             Ok(process) => {
                 self.set_target(server, Some(process.address));
@@ -113,7 +123,7 @@ impl Cluster {
         }
     }
 
-    fn try_start(&mut self, server: usize, flags: &[&str]) -> Result<Process, (ExitStatus, String)> {
+    fn command(&self, server: usize) -> Command {
         let peers = self.servers().filter(|peer| *peer != server);
         let peers: Vec<String> =
             peers.map(|peer| format!("{peer}={}", self.links[&(server, peer)].address)).collect();
@@ -124,10 +134,14 @@ impl Cluster {
         }
         command.args(["--election-timeout", &self.election_timeout, "--heartbeat", "50", "--data"]);
         command.arg(self.disk(server));
-        command.arg("--trace").arg(self.trace()).args(flags);
+        command.arg("--trace").arg(self.trace());
+        command
+    }
+
+    fn try_start(&mut self, server: usize) -> Result<Process, (ExitStatus, String)> {
         self.restarts += 1;
         let log_path = self.data.join(format!("S{server}-{}.journal", self.restarts));
-        Process::try_start(&mut command, &log_path)
+        Process::try_start(&mut self.command(server), &log_path)
     }
 
     /// Returns the process of a running server.
@@ -182,7 +196,12 @@ impl Cluster {
         let status = Client::new(ClientId(0), vec![address]).status().ok()?;
         let (head, state) = status.split_once(" applied ")?;
         let (role, term) = head.split_once(" term ")?;
-        Some(Status { is_leader: role.ends_with(" leader"), term: term.parse().ok()?, state: state.into() })
+        Some(Status {
+            has_joined: !role.ends_with(" newcomer"),
+            is_leader: role.ends_with(" leader"),
+            term: term.parse().ok()?,
+            state: state.into(),
+        })
     }
 
     /// Waits for a leader, and returns the one with the highest term.

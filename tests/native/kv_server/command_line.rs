@@ -25,8 +25,9 @@ fn help_names_every_flag() {
         "--listen",
         "--peers",
         "--data",
-        "--existing",
-        "--replace",
+        "kv_server create",
+        "kv_server replace",
+        "--survivors",
         "--election-timeout",
         "--heartbeat",
         "--trace",
@@ -46,7 +47,7 @@ fn usage_errors_name_the_problem() {
         ("--id", "--id requires a value"),
         ("--ids 1", "unknown option --ids"),
         ("--id 1 --listen :1 --data x more", "unexpected argument `more`"),
-        ("--id 1 --listen :1 --data x --existing yes", "unexpected argument `yes`"),
+        ("copy --data x --servers :1 --survivors yes", "unexpected argument `yes`"),
         ("--id 1 --listen x --data x", "invalid value `x` for --listen"),
         ("--id 1 --listen :1 --data x --peers 1=:2", "S1 is this server"),
         ("--id 1 --listen :1 --data x --peers 2=:2,2=:3", "invalid value `2=:2,2=:3` for --peers"),
@@ -76,7 +77,7 @@ fn usage_errors_name_the_problem() {
 fn reports_address_in_use() {
     let taken = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = taken.local_addr().unwrap().to_string();
-    let data = place("taken").join("S1");
+    let data = SingleServer::new("taken").data();
     let (code, _, text) = run(&["--id", "1", "--listen", &address, "--data", &data.to_string_lossy()]);
     assert_eq!(code, Some(1));
     assert!(text.contains(&address), "{text}");
@@ -87,7 +88,7 @@ fn a_client_prints_the_answer_and_keeps_quoted_texts_whole() {
     let dir = place("client");
     let mut command = Command::new(program());
     command.args(["--id", "1", "--listen", "127.0.0.1:0", "--election-timeout", "50..100", "--data"]);
-    let server = Process::start(command.arg(dir.join("S1")), &dir.join("journal"));
+    let server = Process::start_new(command.arg(dir.join("S1")), &dir.join("journal"));
     // The first address is unreachable, so the client must try the next.
     let servers = format!("127.0.0.1:1,{}", server.address);
     let client = |words: &[&str]| run(&[&["client", "--servers", &servers], words].concat());
@@ -130,8 +131,54 @@ fn copy_transfers_pairs_of_stopped_server() {
     assert_eq!(copied, (Some(0), "2 pairs\n".into(), String::new()));
     let mut connection = client(&server, 1);
     assert_eq!(connection.ask(kv::Command::Get { key: "a key".into() }, PATIENCE).as_deref(), Ok("a text\\"));
-    let (code, _, stderr_text) = run(&["copy", "--data", "nowhere", "--servers", &address]);
-    assert_eq!((code, stderr_text.as_str()), (Some(1), "nowhere contains no log\n"));
+    let (code, _, error) = run(&["copy", "--data", "nowhere", "--servers", &address]);
+    assert!(code == Some(1) && error.starts_with("nowhere contains no log"), "{error}");
+}
+
+#[test]
+fn copy_takes_the_newest_log_of_a_majority_and_resumes_only_an_unchanged_copy() {
+    let mut old = Cluster::start("copied-majority", 3);
+    let store = |client: &mut Client, key: &str, value: &str| {
+        client.ask(kv::Command::Set { key: key.into(), value: value.into() }, PATIENCE).unwrap();
+    };
+    let mut old_client = Client::new(kv::ClientId(1), old.addresses());
+    store(&mut old_client, "a key", "1");
+    old.converged();
+    old.kill(1);
+    store(&mut old_client, "a key", "so \"big\"");
+    store(&mut old_client, "y", "9");
+    [2, 3].into_iter().for_each(|server| old.kill(server));
+
+    let server = SingleServer::new("copied-resumed").start();
+    let copy = |servers: &[usize]| {
+        let data: Vec<String> =
+            servers.iter().map(|server| old.disk(*server).to_string_lossy().into()).collect();
+        run(&["copy", "--data", &data.join(","), "--servers", &server.address.to_string(), "--timeout", "60"])
+    };
+    let (code, _, error) = copy(&[1]);
+    assert!(
+        code == Some(1) && error.contains("may lack acknowledged") && error.contains("--survivors"),
+        "{error}"
+    );
+
+    let mut new_client = client(&server, 1);
+    let get = |key: &str| client(&server, 2).lookup(key.into(), PATIENCE).unwrap();
+    // An interrupted copy has left the first pair.
+    store(&mut new_client, "a key", "so \"big\"");
+    for _ in 0..2 {
+        assert_eq!(copy(&[1, 2]), (Some(0), "2 pairs\n".into(), String::new()));
+    }
+    assert_eq!([get("a key"), get("y")], [Some("so \"big\"".into()), Some("9".into())]);
+
+    let changes =
+        [kv::Command::Set { key: "a key".into(), value: "3".into() }, "del \"a key\"".parse().unwrap()];
+    for change in changes {
+        new_client.ask(change, PATIENCE).unwrap();
+        let before = get("a key");
+        let (code, _, error) = copy(&[1, 2]);
+        assert!(code == Some(1) && error.contains("hold other pairs"), "{error}");
+        assert_eq!(get("a key"), before);
+    }
 }
 
 #[test]
@@ -143,8 +190,16 @@ fn copy_refuses_the_cluster_of_its_source() {
     cluster.kill(1);
     connection.ask(set(6), PATIENCE).unwrap();
     let (data, servers) = (cluster.disk(1), cluster.addresses().join(","));
-    let (code, _, error) =
-        run(&["copy", "--data", &data.to_string_lossy(), "--servers", &servers, "--timeout", "60"]);
+    let (code, _, error) = run(&[
+        "copy",
+        "--data",
+        &data.to_string_lossy(),
+        "--survivors",
+        "--servers",
+        &servers,
+        "--timeout",
+        "60",
+    ]);
     assert!(code == Some(1) && error.contains("the copy would undo later writes"), "{error}");
 
     let name = connection.cluster().unwrap();
@@ -210,7 +265,7 @@ fn client_runs_each_command() {
     let serve = "--id 1 --listen :0 --election-timeout 50..100 --heartbeat 20 --data";
     let mut command = Command::new(program());
     command.args(serve.split(' ')).arg(place.join("S1"));
-    let server = Process::start(&mut command, &place.join("journal"));
+    let server = Process::start_new(&mut command, &place.join("journal"));
     let servers = format!(":{}", server.address.port());
     for (line, answer) in [
         ("client --servers {} set x 5", "ok"),

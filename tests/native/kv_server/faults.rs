@@ -2,7 +2,7 @@
 
 use super::client::Client;
 use super::cluster::Cluster;
-use super::process::{Process, place, program};
+use super::process::{Process, place, prepare, program};
 use super::protocol_helpers::{CLIENT_HANDSHAKE, CLUSTER_ID_REQUEST, peer_handshake};
 use super::startup::{SingleServer, client, set};
 use super::waiting::{PATIENCE, sleep_ms, wait_for};
@@ -125,22 +125,40 @@ fn a_command_is_one_line_of_a_limited_length() {
 
 #[test]
 fn idle_clients_do_not_block_peers() {
-    let dir = place("silent");
+    assert_idle_clients_do_not_block_peers(1024, 448);
+}
+
+/// This is the default limit on macOS.
+#[test]
+fn client_limit_is_lowered_to_fit_the_open_files() {
+    assert_idle_clients_do_not_block_peers(256, 159)
+        .wait_for_log("serves at most 159 clients instead of 448");
+}
+
+fn assert_idle_clients_do_not_block_peers(open_files: usize, clients: usize) -> Process {
+    let dir = place(&format!("silent-{open_files}"));
     let mut command = std::process::Command::new(program());
     command.args(["--id", "1", "--peers", "2=127.0.0.1:1", "--listen", "127.0.0.1:0", "--data"]);
-    let server = Process::start(command.arg(dir.join("S1")), &dir.join("journal"));
+    prepare("create", command.arg(dir.join("S1"))).unwrap();
+    let mut limited = std::process::Command::new("sh");
+    limited
+        .args(["-c", &format!("ulimit -n {open_files}; exec \"$@\""), "sh"])
+        .arg(program())
+        .args(command.get_args());
+    let server = Process::start(&mut limited, &dir.join("journal"));
     let connect = |handshake: &str| {
         let mut stream = TcpStream::connect(server.address).unwrap();
         stream.write_all(handshake.as_bytes()).unwrap();
         stream
     };
-    let silent: Vec<TcpStream> = (0..520).map(|_| connect(&format!("{CLIENT_HANDSHAKE}\n"))).collect();
+    let silent: Vec<TcpStream> =
+        (0..clients + 72).map(|_| connect(&format!("{CLIENT_HANDSHAKE}\n"))).collect();
     // While the surplus clients hold the reserved connections, a new one is closed without a reply.
     silent.iter().for_each(|stream| stream.set_nonblocking(true).unwrap());
     let is_open = |stream: &&TcpStream| {
         stream.peek(&mut [0]).is_err_and(|error| error.kind() == std::io::ErrorKind::WouldBlock)
     };
-    wait_for("the surplus to be closed", || (silent.iter().filter(is_open).count() <= 448).then_some(()));
+    wait_for("the surplus to be closed", || (silent.iter().filter(is_open).count() <= clients).then_some(()));
     // The server replies to an accepted peer, and closes the connection of a rejected one.
     let peer = connect(&peer_handshake(2, 1, 2));
     peer.set_read_timeout(Some(PATIENCE)).unwrap();
@@ -149,9 +167,10 @@ fn idle_clients_do_not_block_peers() {
     assert_eq!(text, "welcome\n");
     // Idle connections are closed to make room for active clients.
     let reply = reply_to(server.address, "status");
-    assert!(reply == "busy 448" || reply.starts_with("done S1 "), "{reply}");
+    assert!(reply == format!("busy {clients}") || reply.starts_with("done S1 "), "{reply}");
     wait_for("room", || Client::new(ClientId(1), vec![server.address.to_string()]).status().ok());
     drop(silent);
+    server
 }
 
 /// Models a suspended machine. After SIGSTOP and SIGCONT, Linux interrupts the process's blocking reads.
@@ -181,7 +200,7 @@ fn a_first_start_with_the_wrong_peers_can_be_corrected() {
     for (id, peers) in [("2", "1=127.0.0.1:1,3=127.0.0.1:1"), ("1", "2=127.0.0.1:1,3=127.0.0.1:1")] {
         let mut command = std::process::Command::new(program());
         command.args(["--id", id, "--peers", peers, "--listen", "127.0.0.1:0", "--data"]);
-        Process::start(command.arg(dir.join("disk")), &dir.join("journal")).kill();
+        Process::start_new(command.arg(dir.join("disk")), &dir.join("journal")).kill();
     }
 }
 

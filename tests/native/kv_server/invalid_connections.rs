@@ -1,12 +1,12 @@
 //! Tests that a server closes connections that violate the protocol, and keeps running.
 
 use super::client::Client;
-use super::process::{Process, place, program};
+use super::process::{Process, place, prepare, program};
 use super::protocol_helpers::{frame, peer_handshake};
 use super::waiting::{PATIENCE, wait_for};
 use raftglass::kv::{ClientId, Command};
 use raftglass::node::Packet;
-use raftglass::raft::{Body, Entries, Entry, EntryId, Index, Log, Message, ServerId, Term, Write};
+use raftglass::raft::{Body, Entries, Entry, EntryId, Index, Message, ServerId, Term};
 use raftglass::store::LogFile;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{SocketAddr, TcpStream};
@@ -21,7 +21,7 @@ fn start_single_server(test: &str) -> Process {
     let dir = place(test);
     let mut command = std::process::Command::new(program());
     command.args(["--id", "1", "--listen", "127.0.0.1:0", "--election-timeout", "50..100", "--data"]);
-    Process::start(command.arg(dir.join("S1")), &dir.join("journal"))
+    Process::start_new(command.arg(dir.join("S1")), &dir.join("journal"))
 }
 
 fn connect_and_send(address: SocketAddr, bytes: &[u8]) -> TcpStream {
@@ -106,8 +106,7 @@ fn closes_connections_that_violate_the_protocol() {
 /// Starts S1 of three with unreachable peers. Its disk is initialized first, because a new server would wait
 /// for them.
 fn without_peers(dir: &Path) -> Process {
-    let first = Write { term: Term::ZERO, vote: None, log: Log::default(), changed_from: Index(1) };
-    LogFile::open(&dir.join("S1")).unwrap().write(&first).unwrap();
+    LogFile::create(&dir.join("S1")).unwrap();
     std::fs::write(dir.join("S1/member"), "S1 of S1 S2 S3\n").unwrap();
     let mut command = std::process::Command::new(program());
     command.args([
@@ -173,6 +172,7 @@ fn unread_server_log_does_not_block_the_server() {
     let mut command = std::process::Command::new(program());
     command.args(["--id", "1", "--listen", "127.0.0.1:0", "--election-timeout", "50..100", "--data"]);
     command.arg(dir.join("S1")).stdout(std::process::Stdio::piped()).stderr(std::process::Stdio::piped());
+    prepare("create", &command).unwrap();
     let mut server = command.spawn().unwrap();
     let mut line = String::new();
     BufReader::new(server.stdout.as_mut().unwrap()).read_line(&mut line).unwrap();

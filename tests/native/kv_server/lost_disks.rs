@@ -3,7 +3,7 @@
 
 use super::client::Client;
 use super::cluster::Cluster;
-use super::process::{Process, program};
+use super::process::{Process, place, program};
 use super::startup::{SingleServer, client, set};
 use super::waiting::PATIENCE;
 use raftglass::kv::{ClientId, Command};
@@ -55,6 +55,7 @@ fn a_server_whose_log_is_gone_does_not_start() {
     server.kill();
 
     fs::remove_dir_all(single.data()).expect("it is there");
+    single.create().expect("a new directory");
     let server = single.start();
     server.wait_for_log("starting as a new server");
     assert_eq!(get(&server), "not found", "as was wanted");
@@ -71,7 +72,7 @@ fn a_server_does_not_start_with_the_log_of_another() {
     let (other, log_path) = (single.0.join("S2"), single.0.join("journal"));
     let mut command = std::process::Command::new(program());
     command.args(["--id", "2", "--listen", "127.0.0.1:0", "--data"]).arg(&other);
-    let server = Process::start(&mut command, &log_path);
+    let server = Process::start_new(&mut command, &log_path);
     client(&server, 1).ask(set(2), PATIENCE).expect("an answer");
     server.kill();
     let log = single.data().join("log");
@@ -128,14 +129,16 @@ fn server_with_lost_directory_does_not_start_as_new() {
     cluster.kill(2);
     fs::remove_dir_all(cluster.disk(2)).expect("it is there");
     cluster.restart(3);
+    cluster.prepare("create", 2);
     let log_text = cluster.start_error(2);
     assert!(
         log_text.contains("contains no Raft state, but S3 already knows this server. Is it mounted"),
         "{log_text}"
     );
 
-    // With `--replace`, S2 waits for S1, and votes again only once it has caught up.
-    cluster.restart_with(2, &["--replace"]);
+    // As a replacement, S2 waits for S1, and votes again only once it has caught up.
+    cluster.prepare("replace", 2);
+    cluster.restart(2);
     let without_quorum = connection.ask(set(3), Duration::from_secs(2));
     assert!(without_quorum.is_err(), "{without_quorum:?}");
     cluster.restart(1);
@@ -174,6 +177,7 @@ fn a_server_that_starts_for_the_first_time_later_than_the_others_joins_them() {
         fs::write(member, format!("{met}not met S3\n")).expect("it can be written");
         cluster.restart(server);
     }
+    cluster.prepare("create", 3);
     cluster.restart(3);
     cluster.process(3).wait_for_log("starting as a new server");
     cluster.elect(1);
@@ -195,28 +199,30 @@ fn assert_missing_state_is_detected(single: &SingleServer) {
     assert!(status.code() == Some(1) && log_text.contains("is missing or empty"), "{log_text}");
 }
 
+/// Covers each set of files that a kill or power loss can leave behind during a creation, and during the first start
+/// of an earlier release, which wrote `member` first.
 #[test]
-fn first_start_writes_initial_state() {
-    assert_missing_state_is_detected(&SingleServer::new("started"));
-}
-
-/// Covers each set of files that a kill or power loss can leave behind during a first start.
-#[test]
-fn interrupted_first_start_can_be_repeated() {
-    let new: [&[(&str, &str)]; 7] = [
+fn interrupted_creation_can_be_repeated() {
+    let new: [&[(&str, &str)]; 9] = [
         &[],
         &[("lock", "")],
+        &[("lock", ""), ("log.new", "raftglass lo")],
         &[("lock", ""), ("member.new", "S1 o")],
+        &[("lock", ""), ("member", "S1 of S1\nnew\n")],
         &[("lock", ""), ("member", "S1 of S1\n")],
         &[("lock", ""), ("member", "S1 of S1\n"), ("log.new", "raftglass lo")],
         &[("lock", ""), ("member", "S1 of S1\n"), ("state.new", "raftglass di")],
         &[("lock", ""), ("member", "\u{feff}S1 of S1\r\n")],
     ];
     for files in new {
-        let single = SingleServer::new("cut-off");
+        let single = SingleServer(place("cut-off"));
         fs::create_dir_all(single.data()).expect("a folder");
         for (name, text) in files {
             fs::write(single.data().join(name), text).expect("it can be written");
+        }
+        if !single.data().join("member").exists() {
+            assert!(single.start_error().contains("`kv_server create`"), "{files:?}");
+            single.create().expect("it can be repeated");
         }
         let server = single.start();
         client(&server, 1).ask(set(1), PATIENCE).expect("an answer");
@@ -226,7 +232,16 @@ fn interrupted_first_start_can_be_repeated() {
     }
 }
 
-/// A first start creates the lock file first, so it cannot leave only the member file.
+#[test]
+fn a_log_without_its_member_file_is_an_interrupted_creation() {
+    let single = SingleServer::new("before-member");
+    fs::remove_file(single.data().join("member")).expect("it is there");
+    assert!(single.start_error().contains("`kv_server create`"));
+    single.create().expect("it can be repeated");
+    single.start().kill();
+}
+
+/// A creation makes the lock file first, so it cannot leave only the member file.
 #[test]
 fn a_directory_with_nothing_but_its_member_file_has_lost_its_disk() {
     let single = SingleServer::new("member-alone");
@@ -236,7 +251,7 @@ fn a_directory_with_nothing_but_its_member_file_has_lost_its_disk() {
     }
     for _ in 0..2 {
         let log_text = single.start_error();
-        assert!(log_text.contains("contains no Raft state, but this server has run before"), "{log_text}");
+        assert!(log_text.contains("contains no Raft state. Is it mounted"), "{log_text}");
     }
 }
 
@@ -246,29 +261,25 @@ fn a_directory_with_nothing_but_its_member_file_has_lost_its_disk() {
 fn loss_of_first_release_disk_is_detected_after_opening() {
     let released = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/disks");
     for disk in ["never-written", "few", "many"] {
-        let single = SingleServer::new("first-release");
+        let single = SingleServer(place("first-release"));
         copy(&released.join(disk).join("S1"), &single.data());
         assert_missing_state_is_detected(&single);
     }
 }
 
-/// An empty mount point is indistinguishable from a new directory, unless `--existing` is given.
+/// An empty mount point looks like a new directory.
 #[test]
-fn an_existing_server_does_not_start_without_its_disk() {
-    let single = SingleServer::new("existing");
-    let mut command = single.command();
-    command.arg("--existing");
-    let log_path = single.0.join("journal");
-    let mut start_error = || {
-        let (status, log_text) =
-            Process::try_start(&mut command, &log_path).err().expect("it does not start");
-        assert_eq!(status.code(), Some(1));
-        log_text
-    };
-    assert!(start_error().contains("Is it mounted?"));
-    assert!(!single.data().exists(), "and makes none");
-    fs::create_dir(single.data()).expect("a folder");
-    assert!(start_error().contains("Is it mounted?"));
-    single.start().kill();
-    Process::start(&mut command, &log_path).kill();
+fn a_server_does_not_start_without_its_disk() {
+    let single = SingleServer(place("not-created"));
+    let log_text = single.start_error();
+    assert!(
+        log_text.contains("`kv_server create`") && log_text.contains("`kv_server replace`"),
+        "{log_text}"
+    );
+    single.create().expect("a new directory");
+    let server = single.start();
+    client(&server, 1).ask(set(1), PATIENCE).expect("an answer");
+    server.kill();
+    assert!(single.create().unwrap_err().contains("Start the server without this step"));
+    assert_eq!(get(&single.start()), "1");
 }

@@ -27,6 +27,13 @@ pub fn place(test: &str) -> PathBuf {
     path
 }
 
+/// Runs the step `create` or `replace` with the options of a server's command line. Returns its errors if it fails.
+pub fn prepare(step: &str, server: &Command) -> Result<(), String> {
+    let output =
+        Command::new(program()).arg(step).args(server.get_args()).output().expect("the program starts");
+    if output.status.success() { Ok(()) } else { Err(String::from_utf8_lossy(&output.stderr).into()) }
+}
+
 /// A running server process, which is killed when dropped.
 pub struct Process {
     child: Child,
@@ -55,6 +62,12 @@ impl Process {
     /// Starts a server, and panics if it exits before it listens.
     pub fn start(command: &mut Command, log_path: &Path) -> Process {
         Process::try_start(command, log_path).unwrap_or_else(|(status, log)| panic!("{status}: {log}"))
+    }
+
+    /// Creates a server's directory, and starts the server.
+    pub fn start_new(command: &mut Command, log_path: &Path) -> Process {
+        prepare("create", command).expect("a new directory");
+        Process::start(command, log_path)
     }
 
     /// Kills the process with SIGKILL, so that nothing is flushed.

@@ -1,7 +1,7 @@
 //! Tests of starting from intact, damaged, foreign and full disks.
 
 use super::client::Client;
-use super::process::{Process, place, program};
+use super::process::{Process, place, prepare, program};
 use super::waiting::PATIENCE;
 use raftglass::kv::{ClientId, Command};
 use std::fs;
@@ -13,7 +13,13 @@ pub struct SingleServer(pub PathBuf);
 
 impl SingleServer {
     pub fn new(test: &str) -> SingleServer {
-        SingleServer(place(test))
+        let single = SingleServer(place(test));
+        single.create().expect("a new directory");
+        single
+    }
+
+    pub fn create(&self) -> Result<(), String> {
+        prepare("create", &self.command())
     }
 
     pub fn data(&self) -> PathBuf {
@@ -178,7 +184,7 @@ fn a_server_without_its_peers_acknowledges_nothing() {
     let mut command = std::process::Command::new(program());
     add_default_arguments(&mut command, &dir.join("S1"));
     command.args(["--peers", "2=127.0.0.1:1,3=127.0.0.1:1"]);
-    let server = Process::start(&mut command, &dir.join("journal"));
+    let server = Process::start_new(&mut command, &dir.join("journal"));
     let answer = client(&server, 1).ask(set(1), Duration::from_millis(500));
     assert!(answer.is_err(), "{answer:?}");
 }

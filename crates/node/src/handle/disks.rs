@@ -12,8 +12,8 @@ pub trait Persister: Send + 'static {
     /// start. Called once, at the start of server `id` in a cluster of `members`.
     ///
     /// # Errors
-    /// Must return an error if the state is damaged, and should if it was saved for another server or other
-    /// members. The server then does not start.
+    /// Must return an error if the state is damaged, or was saved for another `id` or other `members`. So store both at
+    /// the first start. The server then does not start.
     ///
     /// Missing state is an error too, unless the operator has said that this is the first start. It looks the same
     /// as a wrong path or an unmounted disk, with which the server would forget what it has acknowledged.
@@ -30,6 +30,12 @@ pub trait Persister: Send + 'static {
     /// Passes on [`Config::max_command_bytes`](super::Config::max_command_bytes) before [`load`](Persister::load).
     #[doc(hidden)]
     fn announce_max_command_bytes(&mut self, _bytes: usize) {}
+
+    /// Returns whether [`save`](Persister::save) may block, and so needs a thread.
+    #[doc(hidden)]
+    fn may_block(&self) -> bool {
+        true
+    }
 }
 
 /// Returns the text by which a disk records its owner, such as `S1 of S1 S2 S3`.
@@ -88,6 +94,11 @@ impl Persister for MemoryDisk {
     fn save(&mut self, write: &Write) -> io::Result<()> {
         lock(&self.contents).durable.complete(write);
         Ok(())
+    }
+
+    /// Waking a thread takes longer than a write to memory.
+    fn may_block(&self) -> bool {
+        false
     }
 }
 

@@ -4,8 +4,8 @@ use super::driver::Driver;
 use super::release::await_release;
 use super::server::{Event, Server};
 use super::shared::Shared;
-use super::{Config, Handle, Inbox, MemoryDisk, Network, Persister, StateMachine, Status};
-use crate::node::{Packet, Transport};
+use super::{Config, Handle, Inbox, Network, Persister, StateMachine, Status};
+use crate::node::{Packet, Transport, takeover};
 use crate::runtime::MAX_EVENTS_PER_TURN;
 use crate::runtime::disk_thread::DiskThread;
 use crate::runtime::host::{Host, HostDisk};
@@ -13,7 +13,6 @@ use crate::runtime::panics::catch_panic;
 use crate::runtime::time::now;
 use crate::store::StorageError;
 use raftglass_raft::Write;
-use std::any::TypeId;
 use std::io;
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
@@ -32,6 +31,10 @@ pub(super) fn start<M: StateMachine<Answer: Send> + Send + 'static>(
     await_release(id);
     disk.announce_max_command_bytes(config.max_command_bytes);
     let durable = disk.load(id, members)?;
+    // A handle registers before its first command, so such a log is from another kind of server.
+    if !takeover::has_registration(durable.log()) {
+        takeover::check_sessions(durable.log(), |_, _| true).map_err(io::Error::other)?;
+    }
     let (sender, events) = sync_channel(EVENT_QUEUE_CAPACITY);
     let inbox_sender = Arc::new(sender.clone());
     network.connect(Inbox {
@@ -57,13 +60,13 @@ pub(super) fn start<M: StateMachine<Answer: Send> + Send + 'static>(
 }
 
 /// Starts the thread of a disk that may block. The thread reports each completed write to `events`.
-fn start_disk<D: Persister>(mut disk: D, events: SyncSender<Event>) -> io::Result<HostDisk> {
+fn start_disk(mut disk: impl Persister, events: SyncSender<Event>) -> io::Result<HostDisk> {
+    let may_block = disk.may_block();
     let save = move |write: &Write| match catch_panic(|| disk.save(write)) {
         Ok(result) => Ok(result?),
         Err(panic) => Err(StorageError::Failed(panic.to_string())),
     };
-    // Waking a thread takes longer than a write to memory. Any other disk may block, even if it wraps this one.
-    if TypeId::of::<D>() == TypeId::of::<MemoryDisk>() {
+    if !may_block {
         return Ok(HostDisk::Direct(Box::new(save)));
     }
     let report = move |result| _ = events.send(Event::Written(result));
@@ -105,6 +108,7 @@ impl<N: Network> Transport for NetworkTransport<N> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::handle::MemoryDisk;
     use raftglass_raft::{Durable, ServerId, ServerSet};
 
     struct Wrapper(MemoryDisk);

@@ -4,19 +4,13 @@ use super::Persister;
 use super::disks::{check_owner, owner_text};
 use crate::node::takeover;
 use crate::runtime::atomic_file::write_atomically;
-use crate::store::LogFile;
-use raftglass_raft::{Durable, Index, Log, ServerId, ServerSet, Term, Write};
+use crate::store::member_format::{self, FILE_NAME as OWNER_FILE};
+use crate::store::{LogFile, OpenError};
+use raftglass_raft::{Durable, ServerId, ServerSet, Write};
 use std::error::Error;
 use std::fs;
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
-
-/// Name of the file in which a [`FileDisk`] records its server and the members. The TCP server has the same file,
-/// with further lines.
-const OWNER_FILE: &str = "member";
-
-/// The files of which a server's directory has at least one, in any version.
-const DISK_FILES: [&str; 3] = ["log", "state", OWNER_FILE];
 
 const NO_DISK: &str = "it has no disk. Is the path right, and is it mounted? Use `FileDisk::create` only at a server's \
     first start: one that has lost its disk must stay stopped";
@@ -57,7 +51,6 @@ pub struct FileDisk {
 enum Mode {
     Create,
     Open,
-    OpenOrCreate,
 }
 
 impl FileDisk {
@@ -72,21 +65,20 @@ impl FileDisk {
         FileDisk::with_mode(directory.as_ref(), Mode::Open)
     }
 
-    /// Returns a disk that opens `directory`, or creates it if it has no disk. This cannot tell a first start from
-    /// a wrong path, so use it only for data that you can lose.
-    pub fn new(directory: impl AsRef<Path>) -> FileDisk {
-        FileDisk::with_mode(directory.as_ref(), Mode::OpenOrCreate)
-    }
-
     fn with_mode(directory: &Path, mode: Mode) -> FileDisk {
         FileDisk { directory: directory.into(), mode, max_command_bytes: usize::MAX, file: None }
     }
 
     fn recover(&mut self, id: ServerId, owner: &str) -> Result<Durable, Box<dyn Error>> {
-        if self.mode == Mode::Open && !self.has_disk_files()? {
-            return Err(NO_DISK.into());
-        }
-        let mut file = LogFile::open(&self.directory)?;
+        let opened = match self.mode {
+            Mode::Create => LogFile::create(&self.directory),
+            Mode::Open => LogFile::open(&self.directory),
+        };
+        let mut file = match opened {
+            Err(OpenError::Missing(_)) => return Err(NO_DISK.into()),
+            Err(OpenError::Exists(_)) => return Err(HAS_DISK.into()),
+            opened => opened?,
+        };
         let durable =
             file.recover().map_err(|corruption| format!("the log is missing or damaged ({corruption})"))?;
         let has_owner_file = self.check_owner_file(owner)?;
@@ -96,10 +88,6 @@ impl FileDisk {
         if let Some(other) = file.owner().filter(|other| *other != id) {
             return Err(format!("the log belongs to {other}").into());
         }
-        // A creation that was interrupted before the owner file may be repeated.
-        if self.mode == Mode::Create && (has_owner_file || durable != Durable::default()) {
-            return Err(HAS_DISK.into());
-        }
         // Early TCP servers wrote the same owner file, but a handle registers before its first command.
         if !has_owner_file || !takeover::has_registration(durable.log()) {
             takeover::check_sessions(durable.log(), |_, _| true)?;
@@ -107,24 +95,11 @@ impl FileDisk {
         }
 
         file.set_owner(id);
-        if file.is_new() {
-            file.write(&Write { term: Term::ZERO, vote: None, log: Log::default(), changed_from: Index(1) })?;
-        }
         if !has_owner_file {
             write_atomically(&self.directory, OWNER_FILE, &format!("{owner}\n"))?;
         }
         self.file = Some(file);
         Ok(durable)
-    }
-
-    fn has_disk_files(&self) -> io::Result<bool> {
-        for name in DISK_FILES {
-            let path = self.directory.join(name);
-            if path.try_exists()? && path.is_file() {
-                return Ok(true);
-            }
-        }
-        Ok(false)
     }
 
     /// Checks that the owner file names `owner`. Returns `false` if there is no such file.
@@ -133,13 +108,15 @@ impl FileDisk {
             Err(error) if error.kind() == ErrorKind::NotFound => return Ok(false),
             text => text?,
         };
+        let mut lines = member_format::lines(&recorded);
+        let first = lines.next().unwrap_or_default();
         // Further lines may oblige the server to stay out of elections, which only the TCP server does.
-        if recorded.trim().contains('\n') {
+        if lines.next().is_some() {
             return Err(io::Error::other(
                 "the directory belongs to a TCP server. Use `Server::spawn` to get its handle",
             ));
         }
-        check_owner(recorded.trim_start_matches('\u{feff}').trim(), owner)?;
+        check_owner(first, owner)?;
         Ok(true)
     }
 }

@@ -121,7 +121,7 @@ fn disk_error(error: StorageError) -> String {
     format!("stopped: cannot write to the disk: {error}")
 }
 
-/// Catches the state machine's panics.
+/// Catches a panic of the state machine, and then applies no further entry.
 pub(super) struct PanicGuard<M: StateMachine> {
     pub(super) service: Replicated<M>,
     /// The message of a panic after which the server must stop.
@@ -135,13 +135,8 @@ impl<M: StateMachine> Service for PanicGuard<M> {
         if let Some(panic) = &self.fatal_panic {
             return Err(panic.clone());
         }
-        catch_panic(|| self.service.apply(apply)).map_err(|panic| {
-            let message = panic.at_entry(apply.index);
-            if !self.service.survives_panic(apply) {
-                self.fatal_panic = Some(message.clone());
-            }
-            message
-        })
+        catch_panic(|| self.service.apply(apply))
+            .map_err(|panic| self.fatal_panic.insert(panic.stop_reason(apply.index)).clone())
     }
 }
 

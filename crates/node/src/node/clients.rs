@@ -1,5 +1,6 @@
 //! Tracks pending client requests and their replies.
 
+use super::TooLarge;
 use raftglass_raft::{EntryId, Index, ReadId, ReadOutcome, ServerId, Term};
 use std::collections::{BTreeMap, VecDeque};
 use std::mem;
@@ -9,6 +10,7 @@ use xxhash_rust::xxh64::xxh64;
 
 /// The outcome of a client's command or read.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum Reply<A> {
     /// The command was committed and applied, with this answer from the service.
     Done(A),
@@ -20,6 +22,8 @@ pub enum Reply<A> {
     /// The command was rejected because too many commands are uncommitted, for example while no majority is
     /// reachable.
     Busy,
+    /// The command was rejected because the transport cannot carry it. No server will accept it, so do not retry.
+    TooLarge(TooLarge),
 }
 
 /// Replies to deliver, each with its client.

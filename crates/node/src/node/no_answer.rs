@@ -14,8 +14,8 @@ pub enum NoAnswer {
     /// The outcome is unknown: the request was sent, but no reply arrived in time. The command may have been
     /// executed, or may still be until this client's next command is answered.
     ///
-    /// This is also the error for a command that is in the log but has no answer, because the service
-    /// panicked or the reply is too long. The TCP client's `last_error` and the server log have the cause.
+    /// This is also the error for an executed command whose reply cannot be sent, for example because it is too long.
+    /// The TCP client's `last_error` and the server log have the cause.
     Maybe,
 }
 

@@ -64,7 +64,8 @@ impl<A: Clone> SessionTable<A> {
 }
 
 /// A [`SessionTable`], plus each client's latest executed request that has no cached answer. Such a request
-/// either ran before this start, or panicked, in which case the panic message is stored.
+/// either ran before this start, or panicked, in which case the panic message is stored. A service that
+/// catches the panics in an old log must not execute their retries.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Requests<A> {
     answered: SessionTable<A>,

@@ -19,27 +19,15 @@ pub trait StateMachine {
     /// Executes a committed command. This call blocks the event loop, so it should take less than the
     /// heartbeat interval. If it takes as long as an election timeout, a leader loses its leadership.
     ///
-    /// If it panics, the command stays in the log and may be partly executed. A version without the bug
-    /// executes it in full at its next start. See
-    /// [`continues_after_panic`](StateMachine::continues_after_panic).
+    /// A panic stops the server, because its state may now differ from the others'. The command stays in the log, and
+    /// runs again at each start. So answer a bad command with an error, or refuse it in [`check`](StateMachine::check).
     fn run(&mut self, command: &[u8]) -> Self::Answer;
-
-    /// Returns whether the server may continue after `command` has panicked, with the state
-    /// as the panic left it. That is safe only if every server panics at the same point. Return `false` for a
-    /// command that other servers may have executed, such as one that only a later version can parse: the
-    /// server then stops. A server with `Settings::applied` always stops. Default: `true`.
-    fn continues_after_panic(&self, command: &[u8]) -> bool {
-        let _ = command;
-        true
-    }
 
     /// Executes the committed command at log index `index`. The default calls [`run`](StateMachine::run).
     /// Override it in a state machine that persists its own state, and store the index atomically with the
     /// command's changes. See [`Node::resume`](super::Node::resume).
     ///
-    /// `Handle::start` does not resume: it replays the whole log, so skip the indexes that you have stored. Also
-    /// return `false` from [`continues_after_panic`](StateMachine::continues_after_panic), because storage can fail
-    /// on one server alone.
+    /// `Handle::start` does not resume: it replays the whole log, so skip the indexes that you have stored.
     fn run_at(&mut self, index: Index, command: &[u8]) -> Self::Answer {
         let _ = index;
         self.run(command)
@@ -139,13 +127,6 @@ impl<M: StateMachine> Replicated<M> {
     /// Returns the state machine.
     pub fn machine(&self) -> &M {
         &self.machine
-    }
-
-    /// Returns whether the server may continue after this entry has panicked.
-    #[cfg(not(target_arch = "wasm32"))]
-    pub(crate) fn survives_panic(&self, apply: &Apply) -> bool {
-        let Payload::Command(command) = &apply.entry.payload else { return false };
-        RequestTag::split(command).is_some_and(|(_, command)| self.machine().continues_after_panic(command))
     }
 
     fn run(&mut self, index: Index, command: &[u8]) -> Option<Outcome<M::Answer>> {

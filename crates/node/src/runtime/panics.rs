@@ -10,9 +10,12 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 pub(crate) struct Panicked(String);
 
 impl Panicked {
-    /// Returns the message for the client whose entry caused the panic.
-    pub(crate) fn at_entry(&self, index: Index) -> String {
-        format!("entry {index} may be partly executed, because {self}")
+    /// Returns the reason for stopping after a panic in the entry at `index`. The replica may now differ from the others.
+    pub(crate) fn stop_reason(&self, index: Index) -> String {
+        format!(
+            "cannot apply entry {index}: {self}. Fix the cause, and restart the server. Only if this command has panicked on \
+             every server may the service catch the panic instead, up to a fixed index: see \"Panics\" in \"Operating a service\""
+        )
     }
 }
 

@@ -7,11 +7,11 @@ use raftglass_node::handle::{
 use raftglass_node::node::Replicated;
 use raftglass_node::node::tcp::{Failure, Server, Settings};
 use raftglass_node::store::LogFile;
-use raftglass_raft::{Entry, Index, ServerId, Term, Write};
+use raftglass_raft::{Durable, Entry, Index, ServerId, ServerSet, Term, Write};
 use std::collections::BTreeMap;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
+use std::{fs, io};
 
 #[track_caller]
 fn assert_refused(config: Config, network: &LocalNetwork, disk: impl Persister, reason: &str) {
@@ -56,19 +56,20 @@ fn disks_recover_only_for_their_owner() {
     let disk = MemoryDisk::new();
     let directory = empty_directory("owner");
     assert_recovers_only_for_its_owner(|| disk.clone());
-    assert_recovers_only_for_its_owner(|| FileDisk::new(&directory));
+    drop(single(FileDisk::create(&directory)));
+    assert_recovers_only_for_its_owner(|| FileDisk::open(&directory));
 }
 
 #[test]
 fn file_disk_refuses_a_damaged_or_missing_log() {
     let directory = empty_directory("damaged");
     let network = LocalNetwork::new();
-    single(FileDisk::new(&directory)).propose("x").wait().unwrap();
+    single(FileDisk::create(&directory)).propose("x").wait().unwrap();
     let log = directory.join("log");
     fs::write(&log, fs::read_to_string(&log).unwrap().replace("register", "regixter")).unwrap();
-    assert_refused(config(1, 1), &network, FileDisk::new(&directory), "checksum");
+    assert_refused(config(1, 1), &network, FileDisk::open(&directory), "checksum");
     fs::remove_file(log).unwrap();
-    assert_refused(config(1, 1), &network, FileDisk::new(&directory), "missing");
+    assert_refused(config(1, 1), &network, FileDisk::open(&directory), "missing");
 }
 
 #[test]
@@ -88,12 +89,12 @@ fn local_network_refuses_duplicates_other_members_and_forgotten_disks() {
 #[test]
 fn tcp_server_takes_over_a_file_disk() {
     let directory = empty_directory("to-tcp");
-    let server = single(FileDisk::new(&directory));
+    let server = single(FileDisk::create(&directory));
     assert_eq!((server.propose("x").wait(), server.stop().wait()), (Ok(1), Ok(())));
     let settings = Settings::new(server.status().id, "127.0.0.1:0", [], &directory);
     let server = Server::start(settings, Replicated::new(List::default())).unwrap().spawn().unwrap();
     assert_eq!((server.propose("y").wait(), server.stop().wait()), (Ok(2), Ok(())));
-    assert_refused(config(1, 1), &LocalNetwork::new(), FileDisk::new(&directory), "belongs to a TCP server");
+    assert_refused(config(1, 1), &LocalNetwork::new(), FileDisk::open(&directory), "belongs to a TCP server");
 }
 
 #[test]
@@ -116,7 +117,7 @@ fn restart_needs_a_disk_and_a_first_start_needs_none() {
     assert_eq!(single(FileDisk::open(&directory)).propose("z").wait(), Ok(3));
     fs::remove_file(directory.join("log")).unwrap();
     assert_refused(config(1, 1), &network, FileDisk::open(&directory), "missing");
-    assert_refused(config(1, 1), &network, FileDisk::create(&directory), "missing");
+    assert_refused(config(1, 1), &network, FileDisk::create(&directory), "already has a disk");
 }
 
 fn files(directory: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
@@ -129,7 +130,7 @@ fn directory_with(name: &str, commands: &[&[u8]], owner: Option<&str>) -> PathBu
     let directory = empty_directory(name);
     let log = commands.iter().map(|command| Entry::command(Term(1), *command)).collect();
     let write = Write { term: Term(1), vote: None, log, changed_from: Index(1) };
-    LogFile::open(&directory).unwrap().write(&write).unwrap();
+    LogFile::create(&directory).unwrap().write(&write).unwrap();
     if let Some(owner) = owner {
         fs::write(directory.join("member"), owner).unwrap();
     }
@@ -156,7 +157,6 @@ fn takeover_refuses_a_log_that_it_would_skip() {
         let directory = directory_with("skipped", commands, owner);
         let reason = format!("entry {index} is not the command of a registered client");
         let before = files(&directory);
-        assert_refused(config(1, 2), &LocalNetwork::new(), FileDisk::new(&directory), &reason);
         assert_refused(config(1, 2), &LocalNetwork::new(), FileDisk::open(&directory), &reason);
         assert_eq!(files(&directory), before);
 
@@ -171,6 +171,29 @@ fn takeover_refuses_a_log_that_it_would_skip() {
         // A database that has these commands needs none of them again.
         start_tcp(&directory, Some(Index(index))).unwrap();
     }
+}
+
+#[test]
+fn own_persister_with_a_log_that_no_handle_wrote_is_refused() {
+    struct Foreign;
+
+    impl Persister for Foreign {
+        fn load(&mut self, _: ServerId, _: ServerSet) -> io::Result<Durable> {
+            let log = [Entry::noop(Term(1)), Entry::command(Term(1), *b"increment")].into_iter().collect();
+            Ok(Durable::recovered(Term(1), None, log))
+        }
+
+        fn save(&mut self, _: &Write) -> io::Result<()> {
+            Ok(())
+        }
+    }
+
+    assert_refused(
+        config(1, 1),
+        &LocalNetwork::new(),
+        Foreign,
+        "entry 2 is not the command of a registered client",
+    );
 }
 
 #[test]

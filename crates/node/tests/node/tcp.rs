@@ -1,6 +1,7 @@
 //! Tests a TCP service whose server processes are killed. The test binary runs itself as each server.
 
 use super::id;
+use super::tcp_cluster::create_if_missing;
 use raftglass_node::node::tcp::{Client, Server, Settings};
 use raftglass_node::node::{Replicated, StateMachine};
 use raftglass_test_support::proxy::Proxy;
@@ -49,6 +50,7 @@ fn server() {
     let mut settings = Settings::new(me, "127.0.0.1:0", servers, data);
     settings.election_timeout = Duration::from_millis(150)..=Duration::from_millis(300);
     settings.heartbeat = Duration::from_millis(30);
+    create_if_missing(&settings);
     let server = Server::start(settings, Replicated::new(Tickets::default())).expect("the server starts");
     println!("{ADDRESS_PREFIX}{}", server.address());
     panic!("{}", server.run());

@@ -57,8 +57,22 @@ impl Cluster {
         Client::new([self.proxy(number).address.to_string()], TIMEOUT)
     }
 
-    /// Starts a server with settings that `configure` may change. Returns the failure if the start is
-    /// refused at once.
+    /// Returns the settings of a server.
+    pub fn settings(&self, number: u8) -> Settings {
+        let peers = (1..).map(id).zip(self.addresses());
+        let mut settings = Settings::new(id(number), "127.0.0.1:0", peers, self.data(number));
+        settings.election_timeout = match self.proxies.len() {
+            1 => Duration::from_millis(250)..=Duration::from_millis(500),
+            _ => NO_TIMEOUT..=NO_TIMEOUT,
+        };
+        settings.heartbeat = Duration::from_millis(50);
+        let server_log = self.server_log.clone();
+        settings.journal = Journal::new(move |line| server_log.lock().unwrap().push(line));
+        settings
+    }
+
+    /// Starts a server with settings that `configure` may change, after creating its directory if there is none.
+    /// Returns the failure if the start is refused at once.
     pub fn start<S>(
         &mut self,
         number: u8,
@@ -69,16 +83,9 @@ impl Cluster {
         S: TextService + Send + 'static,
     {
         self.stop(number);
-        let peers = (1..).map(id).zip(self.addresses());
-        let mut settings = Settings::new(id(number), "127.0.0.1:0", peers, self.data(number));
-        settings.election_timeout = match self.proxies.len() {
-            1 => Duration::from_millis(250)..=Duration::from_millis(500),
-            _ => NO_TIMEOUT..=NO_TIMEOUT,
-        };
-        settings.heartbeat = Duration::from_millis(50);
-        let server_log = self.server_log.clone();
-        settings.journal = Journal::new(move |line| server_log.lock().unwrap().push(line));
+        let mut settings = self.settings(number);
         configure(&mut settings);
+        create_if_missing(&settings);
         let server = match Server::start(settings, service) {
             Ok(server) => server,
             Err(failure) => return Some(failure),
@@ -135,6 +142,12 @@ impl Cluster {
         fs::remove_dir_all(self.data(number)).expect("the directory exists");
     }
 
+    /// Stops a server, and gives it the directory of a replacement.
+    pub fn replace_disk(&mut self, number: u8) {
+        self.lose_disk(number);
+        self.settings(number).create_replacement().expect("the directory is gone");
+    }
+
     pub fn status(&self, number: u8) -> String {
         LineClient::new([self.proxy(number).address.to_string()]).status().unwrap_or_default()
     }
@@ -173,6 +186,13 @@ impl Drop for Cluster {
         while let Some(number) = self.running.keys().next().copied() {
             self.stop(number);
         }
+    }
+}
+
+/// Creates the data directory at a server's first start. Unlike an operator, a test can tell that from the path.
+pub fn create_if_missing(settings: &Settings) {
+    if !settings.data.exists() {
+        settings.create_directory().expect("the directory can be created");
     }
 }
 

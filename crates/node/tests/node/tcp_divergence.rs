@@ -2,22 +2,21 @@
 
 use super::tcp_cluster::{Cluster, TIMEOUT};
 use raftglass_node::node::tcp::{
-    ClientRequest, Failure, Json, LineClient, NoAnswer, Settings, TextService, TypedStateMachine,
+    ClientRequest, Failure, Json, LineClient, Settings, TextService, TypedStateMachine,
 };
 use raftglass_node::node::{Replicated, Service, StateMachine};
 use raftglass_raft::{Apply, Index, Payload};
 use std::sync::{Arc, Mutex};
 
-/// A counter that accepts any text as a command, and panics halfway through the command `panic`.
+/// A counter that accepts any text as a command.
 #[derive(Default)]
 pub struct Counter(pub u64);
 
 impl StateMachine for Counter {
     type Answer = String;
 
-    fn run(&mut self, command: &[u8]) -> String {
+    fn run(&mut self, _: &[u8]) -> String {
         self.0 += 1;
-        assert!(command != b"panic", "a bug");
         self.0.to_string()
     }
 
@@ -137,35 +136,46 @@ fn custom_service_gets_no_entry_after_a_panic_or_failure() {
     }
 }
 
+/// A counter whose own file cannot be written.
+struct BrokenCounter;
+
+impl StateMachine for BrokenCounter {
+    type Answer = String;
+
+    fn run(&mut self, _: &[u8]) -> String {
+        panic!("the file is read-only")
+    }
+
+    fn read(&self, _: &[u8]) -> Option<String> {
+        Some("0".into())
+    }
+}
+
 #[test]
-fn panic_in_memory_is_reported_as_possibly_executed() {
-    let mut cluster = Cluster::new("half-done", 1);
+fn panic_on_one_server_stops_it_until_the_cause_is_fixed() {
+    let mut cluster = Cluster::new("one-panics", 3);
+    cluster.start(1, Replicated::new(BrokenCounter), |_| {});
+    [2, 3].into_iter().for_each(|number| _ = cluster.start(number, counter(0), |_| {}));
+    cluster.elect(&[3]);
+    assert_eq!(cluster.client_of(3).ask("add").as_deref(), Ok("1"));
+    let failure = cluster.failure(1).to_string();
+    let advice =
+        "read-only. Fix the cause, and restart the server. Only if this command has panicked on every server";
+    assert!(failure.contains(advice), "{failure}");
     cluster.start(1, counter(0), |_| {});
-    let mut client = cluster.client();
-    assert_eq!(client.ask("panic"), Err(NoAnswer::Maybe));
-    let error = client.last_error().unwrap().to_owned();
-    assert_eq!(client.ask("add").as_deref(), Ok("2"));
-    assert_eq!(client.last_error(), None);
-    let message =
-        |index| format!("entry {index} may be partly executed, because the service panicked: a bug");
-    let mut messages = indexes_of(&mut cluster, "panic").into_iter().map(message);
-    let expected = messages.find(|message| error == format!("the command is in the log: {message}"));
-    cluster.wait_for_log(&expected.unwrap_or_else(|| panic!("{error}")));
+    assert_eq!(cluster.client_of(1).read("").as_deref(), Ok("1"));
 }
 
 /// Returns a function that configures a server whose service has a database.
-fn database(applied: u64, generation: Option<u64>, replace: bool) -> impl Fn(&mut Settings) {
-    move |settings| {
-        (settings.applied, settings.generation, settings.replace) =
-            (Some(Index(applied)), generation, replace);
-    }
+fn database(applied: u64, generation: Option<u64>) -> impl Fn(&mut Settings) {
+    move |settings| (settings.applied, settings.generation) = (Some(Index(applied)), generation)
 }
 
 /// Starts three servers whose databases hold 200, elects S3, and executes one command.
 fn start_new_log(test: &str, generation: Option<u64>) -> Cluster {
     let mut cluster = Cluster::new(test, 3);
     for number in 1..=3 {
-        cluster.start(number, counter(200), database(0, generation, false));
+        cluster.start(number, counter(200), database(0, generation));
     }
     cluster.elect(&[3]);
     assert_eq!(cluster.client().ask("add").as_deref(), Ok("201"));
@@ -184,17 +194,17 @@ fn applied_index(cluster: &Cluster) -> u64 {
 #[test]
 fn applied_index_beyond_the_log_is_refused_even_after_the_log_has_grown() {
     let mut cluster = start_new_log("beyond", None);
-    cluster.start(1, counter(7), database(30, None, false));
+    cluster.start(1, counter(7), database(30, None));
     let failure = cluster.failure(1);
     assert!(matches!(failure, Failure::AppliedBeyondLog(_, Index(30))), "{failure}");
     let mut client = cluster.client();
     (0..30).for_each(|_| _ = client.ask("add").unwrap());
-    let failure = cluster.start(1, counter(7), database(30, None, false));
+    let failure = cluster.start(1, counter(7), database(30, None));
     assert!(matches!(failure, Some(Failure::AppliedBeyondLog(_, Index(30)))), "{failure:?}");
 
     // A copy of another server's database is ahead of this server's log, but not of the cluster's.
     let applied = applied_index(&cluster);
-    assert!(cluster.start(1, counter(231), database(applied, None, false)).is_none());
+    assert!(cluster.start(1, counter(231), database(applied, None)).is_none());
     client.ask("add").unwrap();
     assert_eq!(cluster.client_of(1).read("").as_deref(), Ok("232"));
 }
@@ -202,14 +212,14 @@ fn applied_index_beyond_the_log_is_refused_even_after_the_log_has_grown() {
 #[test]
 fn replaced_server_needs_a_copy_of_the_state_if_the_log_has_no_generation() {
     let mut cluster = start_new_log("unverified", None);
-    cluster.lose_disk(1);
+    cluster.replace_disk(1);
     for generation in [None, Some(0)] {
-        cluster.start(1, counter(0), database(0, generation, true));
+        cluster.start(1, counter(0), database(0, generation));
         let failure = cluster.failure(1);
         assert!(matches!(failure, Failure::UnverifiedState), "{failure}");
     }
     let applied = applied_index(&cluster);
-    cluster.start(1, counter(201), database(applied, None, true));
+    cluster.start(1, counter(201), database(applied, None));
     cluster.elect(&[3, 2]);
     assert_eq!(cluster.client_of(1).read("").as_deref(), Ok("201"));
 }
@@ -220,15 +230,15 @@ fn generation_is_recorded_for_an_existing_log() {
     cluster.wait_for_log("the setting `generation` is missing");
     let applied = applied_index(&cluster);
     for number in [2, 3] {
-        cluster.start(number, counter(201), database(applied, Some(1), false));
+        cluster.start(number, counter(201), database(applied, Some(1)));
         cluster.elect(&[3, 2]);
         cluster.client_of(number).read("").unwrap();
     }
-    cluster.lose_disk(1);
-    cluster.start(1, counter(0), database(0, Some(0), true));
+    cluster.replace_disk(1);
+    cluster.start(1, counter(0), database(0, Some(0)));
     let failure = cluster.failure(1);
     assert!(matches!(failure, Failure::Generation { state: 0, log: 1 }), "{failure}");
-    cluster.start(1, counter(200), database(0, Some(1), true));
+    cluster.start(1, counter(200), database(0, Some(1)));
     cluster.elect(&[3, 2]);
     assert_eq!(cluster.client_of(1).read("").as_deref(), Ok("201"));
 }
@@ -239,29 +249,30 @@ fn state_of_another_generation_is_refused() {
     assert_eq!(cluster.logged("`generation` is missing"), None);
     // A backup from the earlier log, with an index that the new log has, too.
     for generation in [None, Some(0)] {
-        let failure = cluster.start(1, counter(1), database(3, generation, false));
+        let failure = cluster.start(1, counter(1), database(3, generation));
         assert!(matches!(failure, Some(Failure::Generation { state: 0, log: 1 })), "{failure:?}");
     }
-    cluster.lose_disk(1);
-    cluster.start(1, counter(0), database(0, Some(0), true));
+    cluster.replace_disk(1);
+    cluster.start(1, counter(0), database(0, Some(0)));
     let failure = cluster.failure(1);
     assert!(matches!(failure, Failure::Generation { state: 0, log: 1 }), "{failure}");
 
     // The state with which the log began is enough.
-    cluster.start(1, counter(200), database(0, Some(1), true));
+    cluster.start(1, counter(200), database(0, Some(1)));
     cluster.elect(&[3, 2]);
     assert_eq!(cluster.client_of(1).read("").as_deref(), Ok("201"));
 }
 
 #[test]
-fn new_log_begins_with_the_generation_of_the_majority() {
+fn new_log_waits_until_all_have_the_same_generation() {
     let mut cluster = Cluster::new("mixed-generations", 3);
-    cluster.start(1, counter(0), database(0, Some(0), false));
+    cluster.start(1, counter(0), database(0, Some(0)));
     for number in [2, 3] {
-        cluster.start(number, counter(200), database(0, Some(1), false));
+        cluster.start(number, counter(200), database(0, Some(1)));
     }
-    let failure = cluster.failure(1);
-    assert!(matches!(failure, Failure::Generation { state: 0, log: 1 }), "{failure}");
+    let waiting = cluster.wait_for_log("its state is of generation 0, and this server's of 1");
+    assert!(waiting.contains("is waiting for S1"), "{waiting}");
+    cluster.start(1, counter(200), database(0, Some(1)));
     cluster.elect(&[3]);
     assert_eq!(LineClient::new(cluster.addresses()).ask("read ", TIMEOUT).as_deref(), Ok("done 200"));
 }
@@ -283,6 +294,9 @@ fn refusal_of_an_empty_directory_is_remembered() {
     for number in [1, 2] {
         let failure = cluster.start(number, counter(0), |_| {});
         assert!(matches!(failure, Some(Failure::Lost(..))), "{failure:?}");
+        assert!(matches!(cluster.settings(number).create_directory(), Err(Failure::Lost(..))));
+        cluster.settings(number).create_replacement().unwrap();
+        assert!(cluster.start(number, counter(0), |_| {}).is_none());
     }
 }
 
@@ -293,13 +307,13 @@ fn replaced_server_has_a_disk_only_once_it_has_caught_up() {
     cluster.elect(&[3]);
     cluster.client().ask("add").unwrap();
     cluster.wait_until_all_have_met();
-    cluster.lose_disk(2);
+    cluster.replace_disk(2);
     // Without a leader, S2 cannot catch up.
     [1, 3].into_iter().for_each(|number| _ = cluster.start(number, counter(0), |_| {}));
-    cluster.start(2, counter(0), |settings| settings.replace = true);
+    cluster.start(2, counter(0), |_| {});
     cluster.wait_for_log("S2 replaces the lost data");
-    cluster.lose_disk(3);
-    cluster.start(3, counter(0), |settings| settings.replace = true);
+    cluster.replace_disk(3);
+    cluster.start(3, counter(0), |_| {});
     let outcome = super::tcp_cluster::wait_for("the decision of S3", || {
         cluster.logged("S3 cannot replace").or_else(|| cluster.logged("S3 replaces the lost data"))
     });
@@ -313,8 +327,8 @@ fn replaced_server_of_two_reports_that_it_has_caught_up_only_when_it_has() {
     cluster.elect(&[1]);
     cluster.client().ask("kept").unwrap();
     cluster.wait_until_all_have_met();
-    cluster.lose_disk(2);
-    cluster.start(2, counter(0), |settings| settings.replace = true);
+    cluster.replace_disk(2);
+    cluster.start(2, counter(0), |_| {});
     cluster.elect(&[1]);
     cluster.wait_for_log("caught up after replacement");
     assert!(std::fs::read_to_string(cluster.data(2).join("log")).unwrap().contains("kept"));

@@ -1,7 +1,7 @@
 //! Tests of TCP servers with handles, and of their rolling restart.
 
 use super::id;
-use super::tcp_cluster::{Cluster, wait_for};
+use super::tcp_cluster::{Cluster, create_if_missing, wait_for};
 use crate::handle::List;
 use raftglass_node::handle::{Error, Handle, Pending, ServerRole, StateMachine};
 use raftglass_node::node::Replicated;
@@ -26,6 +26,7 @@ fn spawn(cluster: &Cluster, number: u8, brake: Receiver<()>) -> Handle<SlowList>
     let peers = (1..).map(id).zip(cluster.addresses());
     let mut settings = Settings::new(id(number), "127.0.0.1:0", peers, cluster.data(number));
     (settings.election_timeout, settings.journal) = (NO_TIMEOUT..=NO_TIMEOUT, Journal::new(|_| {}));
+    create_if_missing(&settings);
     let server = Server::start(settings, Replicated::new(SlowList(List::default(), brake))).unwrap();
     cluster.proxy(number).set_target(Some(server.address()));
     server.spawn().unwrap()
@@ -45,7 +46,6 @@ fn handles_and_tcp_clients_share_one_state() {
     let largest: Vec<u8> = (0..=255).cycle().take(250 << 10).collect();
     assert_eq!(servers[0].propose(&largest).wait(), Ok(1));
     assert!(matches!(servers[0].propose([&largest[..], b"x"].concat()).wait(), Err(Error::Rejected(_))));
-    assert!(matches!(servers[0].propose("panic").wait(), Err(Error::OutcomeUnknown(_))));
     assert_eq!(cluster.client().ask("over TCP").as_deref(), Ok("2"));
     assert_eq!(servers[1].propose("x").wait(), Err(Error::NotLeader(Some(id(1)))));
     assert!(servers[1].read(|list| list.0.0.clone()).wait().unwrap() == [&largest[..], b"over TCP"]);
@@ -104,6 +104,7 @@ fn start_alone(cluster: &Cluster, configure: impl FnOnce(&mut Settings)) -> Hand
     let mut settings = Settings::new(id(1), "127.0.0.1:0", peers, cluster.data(1));
     settings.journal = Journal::new(|_| {});
     configure(&mut settings);
+    create_if_missing(&settings);
     Server::start(settings, Replicated::new(List::default())).unwrap().spawn().unwrap()
 }
 

@@ -2,17 +2,14 @@
 
 use super::id;
 use super::tcp::Tickets;
+use super::tcp_cluster::create_if_missing;
 use raftglass_node::node::tcp::{
-    AsyncClient, Client, Failure, Journal, LineClient, NoAnswer, NodeEvent, Server, Settings, Wrapper,
+    AsyncClient, Client, Failure, Journal, LineClient, NodeEvent, Server, Settings, Wrapper,
 };
-use raftglass_node::node::{Leadership, Replicated, Service as _, StateMachine};
-use raftglass_node::store::LogFile;
-use raftglass_raft::{Apply, Index};
+use raftglass_node::node::{Leadership, Replicated, StateMachine};
 use raftglass_test_support::proxy::Proxy;
 use std::io::{Read, Write};
 use std::net::TcpStream;
-use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::path::Path;
 use std::pin::pin;
 use std::sync::Arc;
 use std::sync::mpsc::sync_channel;
@@ -29,6 +26,7 @@ fn server_does_not_connect_to_itself() {
     let (log_sender, server_log) = sync_channel(100);
     let mut settings = Settings::new(id(1), "127.0.0.1:0", [(id(1), proxy.address.to_string())], data);
     settings.journal = Journal::new(move |line| log_sender.send(line).expect("the receiver is alive"));
+    create_if_missing(&settings);
     let server = Server::start(settings, Replicated::new(Tickets::default())).expect("the server starts");
     proxy.set_target(Some(server.address()));
     thread::Builder::new().spawn(move || server.run()).expect("a thread");
@@ -50,6 +48,7 @@ fn start_single_server(
     let _ = std::fs::remove_dir_all(&data);
     let mut settings = Settings::new(id(1), "127.0.0.1:0", [], data);
     configure(&mut settings);
+    create_if_missing(&settings);
     let server = Server::start(settings, Replicated::new(machine)).expect("the server starts");
     let address = server.address().to_string();
     thread::Builder::new().spawn(move || server.run()).expect("a thread");
@@ -61,8 +60,7 @@ struct Counter(u64);
 impl StateMachine for Counter {
     type Answer = String;
 
-    fn run(&mut self, command: &[u8]) -> String {
-        assert_ne!(command, b"panic");
+    fn run(&mut self, _: &[u8]) -> String {
         self.0 += 1;
         self.0.to_string()
     }
@@ -90,7 +88,7 @@ impl StateMachine for Divider {
 }
 
 #[test]
-fn service_panic_fails_only_that_request() {
+fn panic_in_a_check_or_read_fails_only_that_request() {
     let address = start_single_server("panics", Divider, |_| {});
     let mut client = Client::new([address], Duration::from_secs(60));
     for _ in 0..2 {
@@ -99,8 +97,6 @@ fn service_panic_fails_only_that_request() {
             let message = refusal.expect_err("the request is rejected").to_string();
             assert!(message.starts_with("refused: ") && message.contains(reason), "{message}");
         }
-        assert_eq!(client.ask("0"), Err(NoAnswer::Maybe));
-        assert!(client.last_error().is_some_and(|error| error.contains("divide by zero")));
         assert_eq!(client.ask("5").as_deref(), Ok("20"));
         assert_eq!(client.read("what").as_deref(), Ok("t"));
     }
@@ -141,6 +137,7 @@ fn stopped_leader_transfers_leadership_and_restarts_in_process() {
                 leader_sender.send(number).expect("the receiver is alive");
             }
         });
+        create_if_missing(&settings);
         let server = Server::start(settings, Replicated::new(Tickets::default())).expect("the server starts");
         let (address, stopper) = (server.address(), server.stopper());
         proxies[usize::from(number) - 1].set_target(Some(address));
@@ -163,38 +160,6 @@ fn stopped_leader_transfers_leadership_and_restarts_in_process() {
         stopper.stop();
         running.join().expect("no panic");
     }
-}
-
-/// Follows the documented procedure for replacing a log that has grown too long.
-#[test]
-fn a_new_log_begins_with_the_state_of_the_old_one() {
-    let data = ["old", "new"].map(|log| format!("{}/node-tcp-{log}-log", env!("CARGO_TARGET_TMPDIR")));
-    let serve = |data: &str, counter: Counter, use_client: &dyn Fn(Client)| {
-        let _ = std::fs::remove_dir_all(data);
-        let settings = Settings::new(id(1), "127.0.0.1:0", [], data);
-        let server = Server::start(settings, Replicated::new(counter)).expect("the server starts");
-        let (address, stopper) = (server.address().to_string(), server.stopper());
-        let running = thread::Builder::new().spawn(move || server.run()).expect("a thread");
-        use_client(Client::new([address], Duration::from_secs(60)));
-        stopper.stop();
-        running.join().expect("no panic");
-    };
-    serve(&data[0], Counter(0), &|mut client| {
-        ["1", "2", "3"].iter().for_each(|count| assert_eq!(client.ask("add one").as_deref(), Ok(*count)));
-        client.ask("panic").expect_err("the request is rejected");
-    });
-    let durable = LogFile::open(Path::new(&data[0]))
-        .expect("the directory is unlocked")
-        .recover()
-        .expect("the log is intact");
-    // This corresponds to `replayed` in the documentation.
-    let mut counter = Replicated::new(Counter(0));
-    for (index, entry) in durable.log().iter_from(Index(1)) {
-        let _ = catch_unwind(AssertUnwindSafe(|| counter.apply(&Apply { index, entry: entry.clone() })));
-    }
-    serve(&data[1], Counter(counter.machine().0), &|mut client| {
-        assert_eq!(client.ask("add one").as_deref(), Ok("4"));
-    });
 }
 
 #[test]
@@ -260,6 +225,7 @@ fn wrapper_applies_to_peer_and_client_connections() {
         let mut settings = Settings::new(id(number), "127.0.0.1:0", peers, format!("{data}/S{number}"));
         settings.journal = Journal::new(|_| {});
         settings.wrapper = Some(wrapper.clone());
+        create_if_missing(&settings);
         let server = Server::start(settings, Replicated::new(Counter(0))).expect("the server starts");
         proxy.set_target(Some(server.address()));
         thread::Builder::new().spawn(move || server.run()).expect("a thread");

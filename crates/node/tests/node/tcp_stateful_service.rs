@@ -1,6 +1,7 @@
 //! Tests of TCP services that persist their own state, and of replaced disks.
 
 use super::id;
+use super::tcp_cluster::create_if_missing;
 use raftglass_node::node::tcp::{Client, Failure, Journal, NoAnswer, Server, Settings, Stopper};
 use raftglass_node::node::{Replicated, StateMachine};
 use raftglass_raft::Index;
@@ -42,6 +43,7 @@ struct RunningServer {
 
 impl RunningServer {
     fn start(settings: Settings, database: Database) -> RunningServer {
+        create_if_missing(&settings);
         let server = Server::start(settings, Replicated::new(database)).expect("the server starts");
         let (address, stopper, (exit_sender, exit)) =
             (server.address().to_string(), server.stopper(), channel());
@@ -79,8 +81,8 @@ fn database_panic_gives_an_unknown_outcome_and_stops_the_server() {
 #[test]
 fn rejects_a_new_log_with_a_nonzero_applied_index() {
     let mut settings = Settings::new(id(1), "127.0.0.1:0", [], empty_directory("other-log"));
-    for replace in [false, false, true] {
-        (settings.applied, settings.replace) = (Some(Index(7)), replace);
+    settings.applied = Some(Index(7));
+    for _ in 0..2 {
         let server = RunningServer::start(settings.clone(), Database { is_full: false });
         let failure = server.exit.recv_timeout(TIMEOUT).expect("the server stops");
         assert!(matches!(failure, Failure::NoLog(_, Index(7))), "{failure}");
@@ -112,7 +114,8 @@ fn replaced_disk_is_bound_to_the_admitting_cluster() {
     proxies[1].set_target(None);
     fs::remove_dir_all(data.join("2")).expect("the directory exists");
     let (mut replaced, (log_sender, server_log)) = (settings(2), channel());
-    (replaced.replace, replaced.journal) = (true, Journal::new(move |line| _ = log_sender.send(line)));
+    replaced.journal = Journal::new(move |line| _ = log_sender.send(line));
+    replaced.create_replacement().expect("the directory is gone");
     let _second = RunningServer::start(replaced, Database { is_full: false });
     while !server_log
         .recv_timeout(TIMEOUT)

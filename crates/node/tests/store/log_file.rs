@@ -4,7 +4,7 @@
 use super::simulated_directory::SimulatedDirectory;
 use super::write_generator::History;
 use raftglass_node::store::{
-    Corruption, Directory as _, FileStore, FoundContent, LogFile, Storage as _, StorageError,
+    Corruption, Directory as _, FoundContent, KeyValues, LogFile, Storage as _, StorageError,
 };
 use raftglass_raft::{Durable, Entry, Index, Log, ServerId, Term, Write};
 use std::io::ErrorKind;
@@ -40,8 +40,12 @@ fn log_with_writes(seed: u64, writes: usize) -> (History, SimulatedDirectory, Ve
 /// Creates a directory in the older format, with one file per cell.
 fn cell_format_directory(seed: u64, entries: u64) -> (History, SimulatedDirectory) {
     let (history, directory) = (History::with_entries(seed, entries), SimulatedDirectory::default());
-    let mut files = FileStore::with_directory(directory.clone()).unwrap();
-    history.cells.iter().for_each(|(key, text)| files.set(key, text).unwrap());
+    let mut files = directory.clone();
+    for (key, text) in history.cells.iter() {
+        let written = files.write(&key.replace('/', "-"), text.as_bytes()).unwrap();
+        files.flush(written).unwrap();
+    }
+    files.flush_names().unwrap();
     (history, directory)
 }
 
@@ -99,8 +103,9 @@ fn migration_from_the_cell_format_is_crash_safe() {
         perform_write(&directory, &write).unwrap();
         assert_eq!(directory.names().unwrap(), ["log", "state"], "the older files are gone");
         // The first version of the server must not mistake the directory for a new disk.
-        let refused =
-            raftglass_node::store::recover(&FileStore::with_directory(directory).unwrap()).unwrap_err();
+        let mut cells = KeyValues::default();
+        cells.set("state", &String::from_utf8(directory.read("state").unwrap()).unwrap().into()).unwrap();
+        let refused = raftglass_node::store::recover(&cells).unwrap_err();
         assert_eq!((&*refused.cell, refused.found), ("state", FoundContent::Version(2)));
     }
 }

@@ -67,6 +67,26 @@ impl Directory for Streaming {
     fn cut(&mut self, name: &str, length: u64) -> io::Result<()> {
         self.inner.cut(name, length)
     }
+
+    fn append(&mut self, name: &str, bytes: &[u8]) -> io::Result<()> {
+        self.inner.append(name, bytes)
+    }
+
+    fn overwrite(&mut self, name: &str, bytes: &[u8]) -> io::Result<()> {
+        self.inner.overwrite(name, bytes)
+    }
+
+    fn settle(&mut self, name: &str) -> io::Result<()> {
+        self.inner.settle(name)
+    }
+
+    fn used(&self) -> io::Result<bool> {
+        self.inner.used()
+    }
+
+    fn mark_used(&mut self, used: bool) -> io::Result<()> {
+        self.inner.mark_used(used)
+    }
 }
 
 fn below(random: &mut Pcg32, limit: usize) -> usize {

@@ -1,11 +1,9 @@
-//! Tests of `FileStore` and `LogFile` on the real file system: recovery, corruption, unrelated files and
+//! Tests of `LogFile` on the real file system, also with the first release's files: recovery, corruption, unrelated files and
 //! locking.
 
 use super::write_generator::History;
 use crate::allocator::measure;
-use raftglass_node::store::{
-    self, Corruption, Expected, FileStore, FoundContent, LogFile, OpenError, Storage,
-};
+use raftglass_node::store::{Corruption, Expected, FoundContent, LogFile, OpenError};
 use raftglass_raft::{Durable, Entry, Index, Log, Term, Write};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -24,17 +22,19 @@ impl TestDir {
         self.0.join(name)
     }
 
+    /// Returns a directory of the first release, with one file for each cell.
     fn filled(test: &str, history: &History) -> TestDir {
         let dir = TestDir::new(test);
-        let mut store = FileStore::open(&dir.0).unwrap();
+        fs::create_dir_all(&dir.0).unwrap();
+        fs::write(dir.file("member"), "S1 of S1\n").unwrap();
         for (key, text) in history.cells.iter() {
-            store.set(key, text).unwrap();
+            fs::write(dir.file(&key.replace('/', "-")), &**text).unwrap();
         }
         dir
     }
 
     fn recover(&self) -> Result<Durable, Corruption> {
-        store::recover(&FileStore::open(&self.0).unwrap())
+        LogFile::open(&self.0).unwrap().recover()
     }
 }
 
@@ -47,35 +47,28 @@ impl Drop for TestDir {
 }
 
 #[test]
-fn recovers_the_written_state() {
-    let mut history = History::with_entries(5, 150);
-    let dir = TestDir::filled("back", &history);
-    for _ in 0..20 {
-        let write = history.next_write();
-        let mut store = FileStore::open(&dir.0).unwrap();
-        let changes = store::changes(&store, &write);
-        store::apply(&mut store, &changes).unwrap();
-        drop(store);
-        history.complete(&write);
-        assert_eq!(dir.recover().as_ref(), Ok(&history.disk));
-        let mut files: Vec<String> = fs::read_dir(&dir.0)
-            .unwrap()
-            .map(|entry| entry.unwrap().file_name().into_string().unwrap().replace("log-", "log/"))
-            .filter(|name| name != "lock")
-            .collect();
-        let mut cells: Vec<&str> = history.cells.iter().map(|(key, _)| key).collect();
-        files.sort();
-        cells.sort();
-        assert_eq!(files, cells, "a file for each cell and no other");
-    }
+fn opening_never_creates() {
+    let dir = TestDir::new("missing");
+    assert!(matches!(LogFile::open(&dir.0), Err(OpenError::Missing(_))));
+    assert!(!dir.0.exists());
+    fs::create_dir_all(dir.file("lost+found")).unwrap();
+    assert!(matches!(LogFile::open(&dir.0), Err(OpenError::Missing(_))));
+    assert_eq!(fs::read_dir(&dir.0).unwrap().count(), 1);
 }
 
 #[test]
-fn creates_missing_parent_directories() {
+fn creating_makes_parent_directories_and_never_replaces_data() {
     let dir = TestDir::new("new");
     let inner = dir.file("a/b");
-    assert_eq!(store::recover(&FileStore::open(&inner).unwrap()), Ok(Durable::default()));
-    assert!(inner.is_dir());
+    drop(LogFile::create(&inner).unwrap());
+    assert_eq!(LogFile::open(&inner).unwrap().recover(), Ok(Durable::default()));
+    LogFile::create(&inner).unwrap().write(&vote(1)).unwrap();
+    assert!(matches!(LogFile::create(&inner), Err(OpenError::Exists(_))));
+    assert_eq!(LogFile::open(&inner).unwrap().recover().unwrap().term(), Term(1));
+    for name in ["log", "state"] {
+        fs::remove_file(inner.join(name)).unwrap();
+        assert!(matches!(LogFile::create(&inner), Err(OpenError::Exists(_))), "without {name}");
+    }
 }
 
 #[test]
@@ -97,7 +90,7 @@ fn reports_the_file_with_flipped_bits_or_truncation() {
             match dir.recover() {
                 Ok(found) => assert_eq!(found, history.disk),
                 Err(corruption) => {
-                    let store = FileStore::open(&dir.0).unwrap();
+                    let store = LogFile::open(&dir.0).unwrap();
                     let named = store.path_of(&corruption.cell);
                     // The break in the chain may be detected only in the next cell.
                     assert!(named == path || (name == "log-1" && named == dir.file("state")), "{named:?}");
@@ -124,18 +117,14 @@ fn blocks_without_state_are_not_a_new_disk() {
 #[test]
 fn a_disk_whose_only_file_is_gone_is_not_a_new_disk() {
     let dir = TestDir::filled("gone", &History::with_entries(9, 30));
+    fs::write(dir.file("lock"), "used").unwrap();
     fs::remove_file(dir.file("state")).unwrap();
     for _ in 0..2 {
         let Corruption { cell, line, found, expected } = dir.recover().unwrap_err();
-        assert_eq!((&*cell, line, found, expected), ("state", None, FoundContent::Nothing, Expected::State));
+        assert_eq!((&*cell, line, found, expected), ("log", None, FoundContent::Nothing, Expected::State));
     }
     fs::write(dir.file("state"), "").unwrap();
     assert_eq!(dir.recover().unwrap_err().found, FoundContent::Nothing, "the file exists but is empty");
-    let mut store = FileStore::open(&dir.0).unwrap();
-    let wipe = store::wipe(&store);
-    store::apply(&mut store, &wipe).unwrap();
-    drop(store);
-    assert_eq!(dir.recover(), Ok(Durable::default()), "wiped on purpose");
 }
 
 /// Older versions did not mark their directories.
@@ -158,9 +147,9 @@ fn unrelated_files_are_listed_and_untouched() {
         fs::write(dir.file(name), name).unwrap();
     }
     fs::create_dir(dir.file("lost+found")).unwrap();
-    let store = FileStore::open(&dir.0).unwrap();
-    assert_eq!(store.foreign(), ["README", "log-", "log-x", "lost+found", "states.new", "state~"]);
-    assert_eq!(store::recover(&store).as_ref(), Ok(&history.disk));
+    let store = LogFile::open(&dir.0).unwrap();
+    assert_eq!(store.foreign(), ["README", "log-", "log-x", "lost+found", "member", "states.new", "state~"]);
+    assert_eq!(store.recover().as_ref(), Ok(&history.disk));
     assert!(names.iter().all(|name| fs::read(dir.file(name)).unwrap() == name.as_bytes()));
 }
 
@@ -187,11 +176,11 @@ fn removes_leftover_temporary_files() {
 #[test]
 fn directory_is_locked_exclusively() {
     let dir = TestDir::new("lock");
-    let first = FileStore::open(&dir.0).unwrap();
-    let second = FileStore::open(&dir.0);
+    let first = LogFile::create(&dir.0).unwrap();
+    let second = LogFile::open(&dir.0);
     assert!(matches!(&second, Err(OpenError::InUse(path)) if *path == dir.0), "{second:?}");
     drop(first);
-    FileStore::open(&dir.0).unwrap();
+    LogFile::open(&dir.0).unwrap();
 }
 
 /// Deleting the lock file must not allow a second server to open the directory.
@@ -199,7 +188,7 @@ fn directory_is_locked_exclusively() {
 #[test]
 fn directory_stays_locked_after_the_lock_file_is_removed() {
     let dir = TestDir::new("unlocked");
-    let first = LogFile::open(&dir.0).unwrap();
+    let first = LogFile::create(&dir.0).unwrap();
     fs::remove_file(dir.file("lock")).unwrap();
     assert!(matches!(LogFile::open(&dir.0), Err(OpenError::InUse(_))));
     drop(first);
@@ -214,7 +203,7 @@ fn vote(term: u64) -> Write {
 #[test]
 fn log_file_survives_a_directory_move_but_fails_once_removed() {
     let (dir, moved) = (TestDir::new("before"), TestDir::new("after"));
-    let mut file = LogFile::open(&dir.0).unwrap();
+    let mut file = LogFile::create(&dir.0).unwrap();
     file.write(&vote(1)).unwrap();
     fs::rename(&dir.0, &moved.0).unwrap();
     file.write(&vote(2)).unwrap();
@@ -230,10 +219,10 @@ fn log_file_survives_a_directory_move_but_fails_once_removed() {
 fn a_directory_that_cannot_be_read_is_an_error_that_names_the_file() {
     let dir = TestDir::new("unreadable");
     fs::create_dir_all(dir.file("state")).unwrap();
-    let error = FileStore::open(&dir.0).unwrap_err();
+    let error = LogFile::create(&dir.0).unwrap_err();
     assert!(error.to_string().starts_with(&*dir.file("state").to_string_lossy()), "{error}");
     fs::write(dir.file("file"), "").unwrap();
-    let error = FileStore::open(&dir.file("file/data")).unwrap_err();
+    let error = LogFile::create(&dir.file("file/data")).unwrap_err();
     assert!(error.to_string().contains("file"), "{error}");
 }
 
@@ -243,7 +232,7 @@ fn opening_a_log_needs_little_more_memory_than_its_entries() {
         let dir = TestDir::new("memory");
         let log: Log = (0..1000).map(|_| Entry::command(Term(1), [byte; 1000].as_slice())).collect();
         let write = Write { term: Term(1), vote: None, log, changed_from: Index(1) };
-        LogFile::open(&dir.0).unwrap().write(&write).unwrap();
+        LogFile::create(&dir.0).unwrap().write(&write).unwrap();
         // An operator's copy, whose name is that of a block in the older format.
         fs::copy(dir.file("log"), dir.file("log-1")).unwrap();
 

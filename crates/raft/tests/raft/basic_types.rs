@@ -62,7 +62,7 @@ fn a_refusal_message_names_the_server_or_limit() {
         (Refusal::HandingOver { to: s(3) }, "S3"),
         (Refusal::TooManyUncommitted { bound: 12 }, "12"),
         (Refusal::NotAPeer { server: s(9) }, "S9"),
-        (Refusal::NO_COMMANDS, "no command"),
+        (Refusal::NoCommands, "no command"),
     ] {
         assert!(refusal.to_string().contains(part), "{refusal}");
     }

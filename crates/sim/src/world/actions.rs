@@ -259,6 +259,7 @@ fn refusal_to_error(id: ServerId, refusal: Refusal) -> ActionError {
         Refusal::NotLeader { leader } => ActionError::NotLeader { server: id, leader },
         Refusal::HandingOver { to } => ActionError::HandingOver { server: id, to },
         Refusal::NotAPeer { server } => ActionError::NotAPeer { server },
-        Refusal::TooManyUncommitted { .. } => ActionError::Busy { server: id },
+        // An action has exactly one command, so only `TooManyUncommitted` is left.
+        _ => ActionError::Busy { server: id },
     }
 }

@@ -65,7 +65,7 @@ impl Client {
     }
 
     /// Returns the server's explanation if the last request ended with [`NoAnswer::Maybe`] although its command
-    /// is in the log: the service panicked, or the reply was too long.
+    /// is in the log: its reply was too long, or could not be formatted.
     #[must_use]
     pub fn last_error(&self) -> Option<&str> {
         self.lines.last_error()
@@ -76,7 +76,7 @@ impl Client {
     /// answer to 16 MiB.
     ///
     /// # Errors
-    /// Returns [`NoAnswer`] if the command is rejected, times out or panics.
+    /// Returns [`NoAnswer`] if the command is rejected or times out.
     pub fn ask(&mut self, command: &str) -> Result<String, NoAnswer> {
         self.ask_since(instant_now(), command)
     }

@@ -1,19 +1,19 @@
-//! Decides whether a *newcomer*, a server with an empty data directory, is *admitted*: allowed to join the
+//! Decides whether a *newcomer*, a server with a newly created data directory, is *admitted*: allowed to join the
 //! cluster. A server that has run before has cast votes and stored entries on which the cluster relies, so it
 //! must not silently restart with empty state.
 //!
 //! Before a server counts a vote or an acknowledgement, or stores entries from a leader, it durably records
 //! that it has *met* the sender. A newcomer that no peer has met is new, provided that no other newcomer was
-//! met either: that one would have lost its records. If a majority has met no peer, nothing has been
-//! committed yet, and a new cluster starts without waiting for the rest. A newcomer that learns that it was
-//! met records that, too, because the peer may be unreachable at the next start.
+//! met either: that one would have lost its records. So every peer must confirm, also in a new
+//! cluster: the one that does not reply may hold acknowledged entries. A newcomer that learns that it was met records
+//! that, too, because the peer may be unreachable at the next start.
 
 use super::event::Event;
 use super::failure::Failure;
 use super::frames::invalid_data;
 use super::identity::Identity;
 use super::member_file::Admission;
-use super::membership_reply::{MembershipReply, PanicRule, PeerState};
+use super::membership_reply::{MembershipReply, PeerState};
 use super::server_log::Level;
 use super::settings::Settings;
 use crate::runtime::format_servers;
@@ -66,37 +66,37 @@ fn decide(
     replace: bool,
 ) -> Verdict {
     let (mut lost, mut latest_term) = (ServerSet::EMPTY, None);
-    let (mut fresh_count, mut intact_count) = (1, 0);
+    let mut intact_count = 0;
     for (peer, state) in states {
         match *state {
-            PeerState::Newcomer { has_run, .. } if has_run || met_by(*peer, states).is_some() => {
-                lost.insert(*peer);
+            PeerState::Newcomer { replace, has_run } => {
+                if replace || has_run || met_by(*peer, states).is_some() {
+                    lost.insert(*peer);
+                }
             }
-            PeerState::Newcomer { replace, .. } => fresh_count += usize::from(!replace),
-            PeerState::Member { term, met, is_catching_up } => {
+            PeerState::Member { term, is_catching_up, .. } => {
                 latest_term = latest_term.max(Some(term));
-                fresh_count += usize::from(met.is_empty());
                 intact_count += usize::from(!is_catching_up);
             }
         }
     }
     let unreachable: ServerSet = peers.iter().filter(|peer| !states.contains_key(peer)).collect();
     let majority = peers.len().div_ceil(2) + 1;
+    // A replacement belongs to an existing cluster, so it never helps to form a new one.
+    let may_be_new = !replace || latest_term.is_some();
     match known_to {
         Some(peer) if !replace => Verdict::DiskLost(peer),
-        None if !replace && lost.is_empty() && fresh_count >= majority => Verdict::Admitted(None),
-        _ if !unreachable.is_empty() => Verdict::Undecided(format!(
-            "is waiting for {} to confirm that it is new",
-            format_servers(unreachable)
-        )),
-        None if lost.is_empty() => Verdict::Admitted(None),
+        _ if !unreachable.is_empty() => {
+            Verdict::Undecided(format!("is waiting for {}, because all servers must confirm", format_servers(unreachable)))
+        }
+        None if lost.is_empty() && may_be_new => Verdict::Admitted(None),
         None if !replace => {
             Verdict::Undecided(format!("is waiting for {}, whose data is lost", format_servers(lost)))
         }
         // In a cluster of two, the other server has all committed entries, and no voter can have more.
-        _ if intact_count < majority.min(peers.len()) => Verdict::Undecided(
+        _ if intact_count < majority.min(peers.len()).max(1) => Verdict::Undecided(
             "cannot replace its disk: too few of the other servers have all their data. If they do not catch up, begin a new log \
-             from a server that has its data, as `kv_server copy` does"
+             from the servers that have theirs, as `kv_server copy` does"
                 .into(),
         ),
         _ => Verdict::Admitted(latest_term.map(Term::next)),
@@ -128,6 +128,7 @@ pub(super) struct Newcomer {
     pub(super) settings: Settings,
     /// A peer that has met this server.
     pub(super) known_to: Option<ServerId>,
+    pub(super) is_replacement: bool,
     pub(super) events: SyncSender<Event>,
     /// Dropping the `Arc` behind this cancels the request.
     pub(super) waiter: Weak<()>,
@@ -153,11 +154,10 @@ impl Newcomer {
                 let _ = self.events.send(Event::KnownTo(peer));
             }
             let generation = log_generation(self.settings.generation, &replies);
-            let reason = match decide(self.known_to, peers, &states, self.settings.replace) {
+            let reason = match decide(self.known_to, peers, &states, self.is_replacement) {
                 Verdict::DiskLost(peer) => return Err(Failure::Lost(self.settings.data.clone(), peer)),
                 Verdict::Admitted(abstain_until) => {
-                    let has_old_peer = replies.values().any(|reply| reply.panic_rule == PanicRule::Skips);
-                    let admission = Some(Admission { abstain_until, generation: generation?, has_old_peer });
+                    let admission = Some(Admission { abstain_until, generation: generation? });
                     // Require the same verdict twice in a row, because a member may have met a server since
                     // it replied.
                     if previous == admission {
@@ -169,8 +169,8 @@ impl Newcomer {
                 Verdict::Undecided(reason) => reason,
             };
             previous = None;
-            let (id, data) = (self.settings.id, self.settings.data.display());
-            let line = format!("{data} contains no Raft state, and {id} {reason}. {}", errors.join("; "));
+            let id = self.settings.id;
+            let line = format!("not joined yet: {id} {reason}. {}", errors.join("; "));
             if instant_now() > started + WARNING_DELAY && last_logged != line {
                 self.settings.journal.log(Level::Warn, id, line.trim_end());
                 last_logged = line;
@@ -234,7 +234,7 @@ mod tests {
     fn peer_that_has_run_before_does_not_help_to_start_a_cluster() {
         for (replace, has_run) in [(true, false), (true, true)] {
             let peer = Some(PeerState::Newcomer { replace, has_run });
-            assert!(matches!(verdict(&[peer, None], false), Verdict::Undecided(_)), "{peer:?}");
+            assert!(matches!(verdict(&[peer, NEW], false), Verdict::Undecided(_)), "{peer:?}");
         }
         let lost = Some(PeerState::Newcomer { replace: true, has_run: true });
         assert!(matches!(verdict(&[lost, NEW], true), Verdict::Undecided(_)));
@@ -257,7 +257,7 @@ mod tests {
     #[test]
     fn log_generation_comes_from_members_or_else_from_the_state() {
         let generation = |own, state: Option<PeerState>, generation| {
-            let reply = MembershipReply { state: state.unwrap(), generation, panic_rule: PanicRule::Stops };
+            let reply = MembershipReply { state: state.unwrap(), generation };
             let replies = [(id(2), reply)].into();
             log_generation(own, &replies).ok()
         };
@@ -269,9 +269,9 @@ mod tests {
 
     #[test]
     fn admits_a_server_that_no_peer_has_met() {
-        for replies in [&[NEW, NEW][..], &[member(4, &[3]), member(4, &[2])], &[member(0, &[]), NEW], &[]] {
+        for replies in [[member(4, &[3]), member(4, &[2])], [member(0, &[]), NEW]] {
             for replace in [false, true] {
-                assert_eq!(verdict(replies, replace), Verdict::Admitted(None), "{replies:?}");
+                assert_eq!(verdict(&replies, replace), Verdict::Admitted(None), "{replies:?}");
             }
         }
         for undecided in [&[member(4, &[3]), None][..], &[None, None]] {
@@ -280,15 +280,17 @@ mod tests {
     }
 
     #[test]
-    fn new_cluster_starts_with_a_majority() {
-        for majority in [&[NEW, None][..], &[member(4, &[]), None], &[NEW, None, member(4, &[]), None]] {
-            assert_eq!(verdict(majority, false), Verdict::Admitted(None), "{majority:?}");
-            assert!(matches!(verdict(majority, true), Verdict::Undecided(_)), "{majority:?}");
+    fn new_cluster_needs_all_members_and_no_replacement() {
+        for all in [&[NEW, NEW][..], &[NEW], &[]] {
+            assert_eq!(verdict(all, false), Verdict::Admitted(None), "{all:?}");
+            assert!(matches!(verdict(all, true), Verdict::Undecided(why) if why.contains("cannot replace")));
         }
-        for minority in
-            [&[NEW, None, None][..], &[NEW, None, None, None], &[NEW, None, member(4, &[4]), None]]
-        {
-            assert!(matches!(verdict(minority, false), Verdict::Undecided(_)), "{minority:?}");
+        for majority in [&[NEW, None][..], &[member(4, &[]), None], &[NEW, None, member(4, &[]), NEW]] {
+            let verdict = verdict(majority, false);
+            assert!(
+                matches!(&verdict, Verdict::Undecided(why) if why.contains("waiting for S3,")),
+                "{verdict:?}"
+            );
         }
     }
 

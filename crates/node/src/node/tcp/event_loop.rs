@@ -6,7 +6,7 @@ use super::failure::Failure;
 use super::handles::{self, Handles, Requester, TcpNode};
 use super::identity::{ClusterName, Identity};
 use super::listener::ListenerHandle;
-use super::member_file::{self, Member, MemberFile};
+use super::member_file::{Member, MemberFile};
 use super::memory_usage;
 use super::observer::{NodeEvent, Watcher};
 use super::peer_link::LastContact;
@@ -21,6 +21,7 @@ use crate::node;
 use crate::runtime::panics::catch_panic;
 use crate::runtime::time::now;
 use crate::runtime::{MAX_EVENTS_PER_TURN, READ_TIME_BUDGET};
+use crate::store::member_format;
 use raftglass_raft::{Role, ServerId, ServerSet, Term};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -316,9 +317,9 @@ impl<S: TextService> EventLoop<S> {
             node::Reply::Done(Applied::Interrupted) => return,
             node::Reply::Done(Applied::Answer(answer)) => self.format_answer(answer),
             node::Reply::Done(Applied::Name) => Reply::Redirect(None),
-            node::Reply::Done(Applied::Panicked(reason)) => Reply::committed_without_answer(&reason),
             node::Reply::Redirect(leader) => Reply::Redirect(leader),
             node::Reply::Busy => Reply::Busy,
+            node::Reply::TooLarge(too_large) => Reply::Bad(too_large.to_string()),
         };
         client.send_reply(reply);
     }
@@ -367,7 +368,7 @@ impl<S: TextService> EventLoop<S> {
                     "it belongs to cluster {stored_name}, but the log to cluster {name}. One of the two files is from another server: \
                      restore the original"
                 );
-                return Err(Failure::Member(self.settings.data.join(member_file::FILE_NAME), reason));
+                return Err(Failure::Member(self.settings.data.join(member_format::FILE_NAME), reason));
             }
             None if raft.is_leader() && has_applied_own && self.name_proposed_in != term => {
                 self.name_proposed_in = term;

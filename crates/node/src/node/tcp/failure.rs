@@ -13,9 +13,10 @@ pub enum Failure {
     Listen(String, io::Error),
     /// The data directory cannot be opened.
     Directory(OpenError),
-    /// This data directory holds no state, although [`existing`](super::Settings::existing) is set or its
-    /// files show earlier use.
+    /// This data directory is missing or holds no state, so the server cannot start.
     NoDisk(PathBuf),
+    /// This data directory cannot be created, because its server has already joined a cluster.
+    AlreadyJoined(PathBuf),
     /// This data directory holds no state, but the given peer has worked with this server before, so the
     /// state was lost.
     Lost(PathBuf, ServerId),
@@ -45,8 +46,7 @@ pub enum Failure {
     Member(PathBuf, String),
     /// A write to this data directory failed.
     Disk(PathBuf, StorageError),
-    /// The service reported a fatal error, or panicked at an entry and cannot
-    /// [continue](super::TextService::continues_after_panic).
+    /// The service reported a fatal error, or panicked at an entry.
     Service(String),
     /// A thread could not be spawned.
     Thread(io::Error),
@@ -61,8 +61,8 @@ pub enum Failure {
 
 /// Advice for an operator whose data directory was rejected. The caller appends the last step.
 const RECOVERY_ADVICE: &str = "A server that has lost its data can undo acknowledged writes. Restore the latest \
-    version of the file: an older copy is not safe, nor is another server's. If that is impossible, start the server with the setting \
-    `replace` while all other servers are running, but first";
+    version of the file: an older copy is not safe, nor is another server's. If that is impossible, replace the disk with \
+    `create_replacement`, but first";
 
 /// Advice for an operator whose service has the wrong state.
 const STATE_ADVICE: &str = "Copy the state of another server of this cluster, with its applied index";
@@ -79,13 +79,19 @@ impl fmt::Display for Failure {
             Failure::Directory(error) => write!(f, "cannot use the data directory: {error}"),
             Failure::NoDisk(data) => write!(
                 f,
-                "cannot start: {} contains no Raft state, but this server has run before. Is it mounted?",
+                "cannot start: {} contains no Raft state. Is it mounted, and is the path right? Before a server's first start, \
+                 run `create_directory` once. If it has run before and its data is permanently lost, run `create_replacement`",
+                data.display()
+            ),
+            Failure::AlreadyJoined(data) => write!(
+                f,
+                "cannot create {}: its server has already joined a cluster. Start the server without this step",
                 data.display()
             ),
             Failure::Lost(data, peer) => write!(
                 f,
                 "cannot start: {} contains no Raft state, but {peer} already knows this server. Is it mounted, and is the path right? \
-                 If the data is permanently lost, start the server with the setting `replace` while all other servers are running",
+                 If the data is permanently lost, run `create_replacement`, and start the server while all others are running",
                 data.display()
             ),
             Failure::NoLog(data, applied) => write!(
@@ -178,7 +184,7 @@ mod tests {
     fn debug_output_includes_advice() {
         let failure = Failure::NoDisk("S1".into());
         let result: Result<(), Box<dyn std::error::Error>> = Err(failure.into());
-        assert!(format!("{result:?}").contains("Is it mounted?"));
+        assert!(format!("{result:?}").contains("Is it mounted, and is the path right?"));
     }
 
     #[test]

@@ -112,10 +112,10 @@ pub(super) fn stop_result(failure: &Failure) -> Result<(), String> {
 pub(super) fn for_driver<A>(reply: Reply<Applied<A>>) -> Reply<Result<A, String>> {
     match reply {
         Reply::Done(Applied::Answer(answer)) => Reply::Done(Ok(answer)),
-        Reply::Done(Applied::Panicked(reason)) => Reply::Done(Err(reason)),
         Reply::Done(Applied::Name | Applied::Interrupted) => Reply::Done(Err("the server stopped".into())),
         Reply::Read => Reply::Read,
         Reply::Redirect(leader) => Reply::Redirect(leader),
         Reply::Busy => Reply::Busy,
+        Reply::TooLarge(too_large) => Reply::TooLarge(too_large),
     }
 }

@@ -4,6 +4,7 @@ use super::frames::{
     CLIENT_HANDSHAKE, CLUSTER_REQUEST, MAX_LINE_BYTES, STATUS_REQUEST, invalid_data, read_line,
 };
 use super::identity::ClusterName;
+use super::name_lookups::NameLookups;
 use super::reply::{COMMITTED_PREFIX, MAX_REPLY_BYTES, Reply};
 use super::wrapped_stream::{Stream, Wrapper};
 use crate::node::NoAnswer;
@@ -13,7 +14,7 @@ use std::io::{self, BufReader};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// Timeout for connecting, and for the first attempt of a request. The latter doubles after each lost reply,
+/// Timeout for a name lookup, for connecting, and for the first attempt of a request. The latter doubles after each lost reply,
 /// so that a slow cluster can still answer.
 const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(1);
 
@@ -43,6 +44,7 @@ pub struct LineClient {
     server_index: usize,
     connection: Option<BufReader<Stream>>,
     wrapper: Option<Wrapper>,
+    lookups: NameLookups,
 }
 
 impl LineClient {
@@ -60,6 +62,7 @@ impl LineClient {
             server_index: 0,
             connection: None,
             wrapper: None,
+            lookups: NameLookups::new(),
         }
     }
 
@@ -272,7 +275,8 @@ impl LineClient {
 
     fn connect(&self, timeout: Duration) -> io::Result<BufReader<Stream>> {
         let server = self.servers.get(self.server_index).ok_or(io::ErrorKind::NotFound)?;
-        let mut stream = Stream::connect(server, timeout, self.wrapper.as_ref())?;
+        let addresses = self.lookups.addresses(server, timeout)?;
+        let mut stream = Stream::connect_to(server, addresses, timeout, self.wrapper.as_ref())?;
         stream.write_line(CLIENT_HANDSHAKE)?;
         Ok(BufReader::new(stream))
     }
@@ -314,4 +318,41 @@ fn validate_line(line: &str) -> Result<(), String> {
         return Err(format!("command too large: {} bytes (limit {max})", line.len()));
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::io::{BufRead as _, Write as _};
+    use std::net::TcpListener;
+
+    fn with_stalled_resolver(servers: &[&str]) -> LineClient {
+        let mut client = LineClient::new(servers.iter().copied().map(String::from));
+        client.lookups.resolver = |_| loop {
+            thread::park();
+        };
+        client
+    }
+
+    #[test]
+    fn timeout_covers_a_stalled_name_lookup() {
+        let answer = with_stalled_resolver(&["stalled:1"]).ask("x", Duration::from_millis(10));
+        assert_eq!(answer, Err(NoAnswer::NotDone(None)));
+    }
+
+    #[test]
+    fn tries_the_next_server_after_a_stalled_name_lookup() {
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let mut client = with_stalled_resolver(&["stalled:1", &listener.local_addr().unwrap().to_string()]);
+        let name = ClusterName::random();
+        let answer_all = move || {
+            for stream in listener.incoming().flatten() {
+                for _request in BufReader::new(&stream).lines().map_while(Result::ok).skip(1) {
+                    let _ = writeln!(&stream, "done {name}");
+                }
+            }
+        };
+        thread::Builder::new().spawn(answer_all).unwrap();
+        assert_eq!(client.ask("x", Duration::from_secs(60)), Ok(name.to_string()));
+    }
 }

@@ -7,12 +7,11 @@ use super::frames::{
 };
 use super::identity::{Handshake, Identity, MAX_HANDSHAKE_BYTES, PEER_PREFIX, WELCOME};
 use super::member_file::Member;
-use super::membership_reply::{MembershipReply, NEWCOMER_PREFIX, PanicRule, PeerState};
+use super::membership_reply::{MembershipReply, NEWCOMER_PREFIX, PeerState};
 use super::peer_link::LastContact;
 use super::reply::Reply;
 use super::server_log::{self, Journal, Level};
 use super::service::{ClientRequest, TextService};
-use super::upgrade_file::UpgradeFile;
 use super::wrapped_stream::{Stream, Wrapper};
 use crate::runtime::panics::catch_panic;
 use raftglass_raft::ServerId;
@@ -27,7 +26,7 @@ use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
 /// Number of connections allowed beyond the client limit, so that peers can still connect.
-const RESERVED_CONNECTIONS: usize = 64;
+pub(super) const RESERVED_CONNECTIONS: usize = 64;
 
 /// Time allowed for a handshake, between two frames of a peer, and for a client to finish a line.
 const READ_TIMEOUT: Duration = Duration::from_secs(5);
@@ -46,9 +45,6 @@ const REPLY_TIMEOUT: Duration = Duration::from_secs(40);
 pub(super) struct Acceptor<S> {
     pub(super) identity: Arc<Identity>,
     pub(super) member: Arc<Member>,
-    pub(super) upgrade: Arc<UpgradeFile>,
-    /// The setting [`replace`](super::Settings::replace).
-    pub(super) replace: bool,
     /// The setting [`generation`](super::Settings::generation).
     pub(super) generation: Option<u64>,
     pub(super) events: SyncSender<Event>,
@@ -158,21 +154,16 @@ impl<S: TextService + 'static> Acceptor<S> {
         self.send_event(Event::TermRequest(term_sender))?;
         let term = term.recv_timeout(READ_TIMEOUT).map_err(|_| ErrorKind::TimedOut)?;
         let file = self.member.state().clone();
-        let upgrade = self.upgrade.get();
-        let panic_rule = if upgrade.skips_panics {
-            PanicRule::SkipsUntil(upgrade.last_old_entry)
-        } else {
-            PanicRule::Stops
-        };
         let reply = match term {
             Some(term) => {
                 let is_catching_up = file.abstain_until.is_some();
                 let state = PeerState::Member { term, met: self.member.met(), is_catching_up };
-                MembershipReply { state, generation: file.generation, panic_rule }
+                MembershipReply { state, generation: file.generation }
             }
             None => {
-                let state = PeerState::Newcomer { replace: self.replace, has_run: file.known_to.is_some() };
-                MembershipReply { state, generation: self.generation, panic_rule: PanicRule::Stops }
+                let state =
+                    PeerState::Newcomer { replace: file.is_replacement, has_run: file.known_to.is_some() };
+                MembershipReply { state, generation: self.generation }
             }
         };
         stream.write_line(reply.format(&self.identity.handshake(handshake.from)))

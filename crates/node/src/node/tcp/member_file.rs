@@ -17,6 +17,7 @@ use super::reply::parse_server_id;
 use super::settings::Settings;
 use crate::runtime::atomic_file::write_atomically;
 use crate::runtime::format_servers;
+use crate::store::member_format::{self, ABSTAIN_PREFIX, CLUSTER_PREFIX, FILE_NAME, NEW_LINE};
 use crate::store::{OpenError, StorageError, storage_error};
 use raftglass_raft::{Index, ServerId, ServerSet, Term};
 use std::fs;
@@ -24,24 +25,12 @@ use std::io::{self, ErrorKind};
 use std::path::PathBuf;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-/// Name of the file in a data directory that records the server and cluster to which the directory belongs.
-pub(super) const FILE_NAME: &str = "member";
-
-/// Prefix of the member file's line with the cluster's name. The line is absent until the cluster has had a
-/// leader.
-const CLUSTER_PREFIX: &str = "cluster ";
-
-/// The member file's line that marks a server which its peers have not yet allowed to join. See
-/// [`empty_server_join`](super::empty_server_join).
-const NEW_LINE: &str = "new";
+/// The member file's line that marks a directory which replaces a lost disk, until its server has joined.
+const REPLACEMENT_LINE: &str = "replacement";
 
 /// Prefix of the member file's line that lists the peers from which this server has never accepted a
 /// connection. Older versions omit the line, which means that it may have worked with all peers.
 const UNMET_PREFIX: &str = "not met ";
-
-/// Prefix of the member file's line that keeps a server with a replaced disk from voting. See
-/// [`Node::abstain`](crate::node::Node::abstain).
-const ABSTAIN_PREFIX: &str = "no votes before term ";
 
 /// Prefix of the member file's line that names a peer which worked with this server before its data directory
 /// was empty.
@@ -61,16 +50,16 @@ pub(super) struct Admission {
     pub(super) abstain_until: Option<Term>,
     /// The [generation](Settings::generation) with which the log began, if it is known.
     pub(super) generation: Option<u64>,
-    /// Whether a peer runs version 0.2, so that the log may hold panics which that version skipped.
-    pub(super) has_old_peer: bool,
 }
 
 /// A server's persistent membership state: the contents of its `member` file after the first line.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct MemberFile {
     pub(super) cluster: Option<ClusterName>,
-    /// Whether the server started with an empty data directory and its peers have not yet allowed it to join.
+    /// Whether the directory is newly created, and the peers have not yet allowed the server to join.
     pub(super) is_new: bool,
+    /// Whether the new directory replaces a lost disk.
+    pub(super) is_replacement: bool,
     /// Peers from which this server has never accepted a connection.
     pub(super) unmet: ServerSet,
     /// If set, the server abstains from elections until its log has an entry of this term or a later one.
@@ -112,6 +101,8 @@ impl MemberFile {
             self.refused_applied = Some(Index(index.parse().ok()?));
         } else if line == NEW_LINE {
             self.is_new = true;
+        } else if line == REPLACEMENT_LINE {
+            self.is_replacement = true;
         } else {
             return None;
         }
@@ -125,6 +116,9 @@ impl MemberFile {
         }
         if self.is_new {
             lines += &format!("{NEW_LINE}\n");
+        }
+        if self.is_replacement {
+            lines += &format!("{REPLACEMENT_LINE}\n");
         }
         if !self.unmet.is_empty() {
             lines += &format!("{UNMET_PREFIX}{}\n", format_servers(self.unmet));
@@ -146,7 +140,7 @@ impl MemberFile {
 
     /// Checks the settings against the recorded generation and against earlier refusals.
     fn check(&self, settings: &Settings) -> Result<(), Failure> {
-        if let Some(peer) = self.known_to.filter(|_| !settings.replace) {
+        if let Some(peer) = self.known_to.filter(|_| !self.is_replacement) {
             return Err(Failure::Lost(settings.data.clone(), peer));
         }
         let state = settings.generation.unwrap_or_default();
@@ -171,41 +165,82 @@ pub(super) struct Member {
 }
 
 impl Member {
-    /// Opens the `member` file and checks that the data directory belongs to this server. `is_new` means that
-    /// the directory was never written to, and `unused` that it holds no vote or entry. A new directory, or
-    /// an unused one whose file does not match, is claimed for this server.
+    fn new(settings: &Settings) -> Member {
+        Member {
+            data: settings.data.clone(),
+            header: format!("{} of {}", settings.id, format_servers(settings.members())),
+            peers: settings.members().iter().filter(|member| *member != settings.id).collect(),
+            state: Mutex::default(),
+        }
+    }
+
+    /// Returns the file's text, or `None` if it is missing.
+    fn read(&self) -> Result<Option<String>, Failure> {
+        match fs::read(self.data.join(FILE_NAME)) {
+            // The file may have been restored by hand, so tolerate invalid UTF-8.
+            Ok(bytes) => Ok(Some(String::from_utf8_lossy(&bytes).into_owned())),
+            Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => Ok(None),
+            Err(error) => Err(self.open_failure(error)),
+        }
+    }
+
+    fn open_failure(&self, error: io::Error) -> Failure {
+        Failure::Directory(OpenError::Failed { file: self.data.join(FILE_NAME), error })
+    }
+
+    /// Returns whether the data directory has a `member` file that shows that its server has joined a cluster.
+    pub(super) fn has_joined(settings: &Settings) -> Result<bool, Failure> {
+        let text = Member::new(settings).read()?;
+        Ok(text.is_some_and(|text| !member_format::lines(&text).any(|line| line == NEW_LINE)))
+    }
+
+    /// Writes the file of a server that has not joined yet.
+    ///
+    /// # Errors
+    /// Returns [`Failure::Lost`] for a first start if a peer has reported that it knows this server, or
+    /// [`Failure::Directory`] on an I/O error.
+    pub(super) fn create(settings: &Settings, is_replacement: bool) -> Result<(), Failure> {
+        let member = Member::new(settings);
+        let known_to = member.parse_contents(member.read()?.as_deref()).ok().and_then(|state| state.known_to);
+        let new = MemberFile {
+            is_new: true,
+            is_replacement,
+            unmet: member.peers,
+            known_to,
+            ..MemberFile::default()
+        };
+        new.check(settings)?;
+        member.update(|state| *state = new).map_err(|error| member.open_failure(error))
+    }
+
+    /// Opens the `member` file and checks that the data directory belongs to this server. `has_log` is whether the
+    /// directory has a log file or cells, and `unused` that it holds no vote or entry.
     ///
     /// # Errors
     /// Returns [`Failure::Member`] if the file does not match, [`Failure::Directory`] on an I/O error, or the
     /// refusal that follows from the file's contents.
-    pub(super) fn open(settings: &Settings, is_new: bool, unused: bool) -> Result<Member, Failure> {
-        let header = format!("{} of {}", settings.id, format_servers(settings.members()));
-        let peers = settings.peers.keys().copied().collect();
-        let member =
-            Member { data: settings.data.clone(), header, peers, state: Mutex::new(MemberFile::default()) };
-        let file = settings.data.join(FILE_NAME);
-        let failed = |error| Failure::Directory(OpenError::Failed { file: file.clone(), error });
-        let found = match fs::read(&file) {
-            Ok(found) => Some(found),
-            Err(error) if error.kind() == ErrorKind::NotFound => None,
-            Err(error) => return Err(failed(error)),
-        };
-        // The file may have been restored by hand, so tolerate invalid UTF-8.
-        let found = found.map(|found| String::from_utf8_lossy(&found).into_owned());
-        match member.parse_contents(found.as_deref()) {
-            Ok(state) if !is_new => {
-                state.check(settings)?;
-                // A server that has neither voted nor stored an entry has not relied on any peer.
-                let unmet = if unused { peers } else { state.unmet };
-                let was_refused = state.refused_applied.is_some();
-                *member.state() = MemberFile { unmet, ..state };
-                // The service has another state now, which may reach that index legitimately.
-                if was_refused {
-                    member.update(|state| state.refused_applied = None).map_err(failed)?;
-                }
-            }
-            Err(reason) if !unused && !is_new => return Err(Failure::Member(file, reason)),
-            _ => member.update(|state| (state.is_new, state.unmet) = (true, peers)).map_err(failed)?,
+    pub(super) fn open(settings: &Settings, has_log: bool, unused: bool) -> Result<Member, Failure> {
+        let member = Member::new(settings);
+        let found = member.read()?;
+        // The creation was interrupted.
+        if found.is_none() && unused {
+            return Err(Failure::NoDisk(settings.data.clone()));
+        }
+        let parsed = member.parse_contents(found.as_deref());
+        let state = parsed.map_err(|reason| Failure::Member(settings.data.join(FILE_NAME), reason))?;
+        if !has_log && state.cluster.is_some() {
+            return Err(Failure::NoDisk(settings.data.clone()));
+        }
+        state.check(settings)?;
+        // A server that has neither voted nor stored an entry has not relied on any peer.
+        let unmet = if unused { member.peers } else { state.unmet };
+        // The first release wrote no log until the first election, so the peers must confirm that none was lost.
+        let is_new = state.is_new || !has_log;
+        // The service has another state now, which may reach the refused index legitimately.
+        let has_changed = is_new != state.is_new || state.refused_applied.is_some();
+        *member.state() = MemberFile { unmet, is_new, refused_applied: None, ..state };
+        if has_changed {
+            member.update(|_| {}).map_err(|error| member.open_failure(error))?;
         }
         Ok(member)
     }
@@ -220,14 +255,14 @@ impl Member {
             ))
         };
         let Some(found) = found else { return missing("missing") };
-        let mut lines = found.trim_start_matches('\u{feff}').trim().lines().map(str::trim);
+        let mut lines = member_format::lines(found);
         match lines.next().unwrap_or_default() {
             "" => missing("empty"),
             header if header == expected => MemberFile::parse(lines)
                 .map_err(|line| format!("found `{line}`, expected `{CLUSTER_PREFIX}` and a cluster name")),
             header => Err(format!(
                 "found `{header}`, expected `{expected}`. Each server needs its own directory and an unchanged member list: with \
-                 another server's directory, it could vote twice"
+                 another server's directory, it could vote twice. If the server has not joined yet, repeat `create_directory`"
             )),
         }
     }
@@ -266,9 +301,9 @@ impl Member {
     /// # Errors
     /// Returns an error if the file cannot be written.
     pub(super) fn admit(&self, admission: Admission, cluster: Option<ClusterName>) -> io::Result<()> {
-        let Admission { abstain_until, generation, .. } = admission;
+        let Admission { abstain_until, generation } = admission;
         self.update(|state| {
-            (state.is_new, state.known_to) = (false, None);
+            (state.is_new, state.is_replacement, state.known_to) = (false, false, None);
             (state.abstain_until, state.generation) = (abstain_until, generation);
             if abstain_until.is_some() {
                 (state.unmet, state.cluster) = (ServerSet::EMPTY, cluster);
@@ -306,6 +341,7 @@ mod tests {
         let new = MemberFile { is_new: true, ..MemberFile::default() };
         let all = MemberFile {
             cluster: Some(ClusterName::random()),
+            is_replacement: true,
             unmet: ServerSet::up_to(3),
             abstain_until: Some(Term(8)),
             known_to: ServerId::new(3),

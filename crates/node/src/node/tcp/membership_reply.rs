@@ -1,23 +1,22 @@
-//! The exchange in which a *newcomer*, a server with an empty data directory, asks a peer for its state. A
-//! server whose service has panicked uses it, too, to learn the peer's [`PanicRule`].
+//! The exchange in which a *newcomer*, a server with an empty data directory, asks a peer for its state.
 //!
 //! The newcomer sends one line and receives two:
 //!
 //! ```text
 //! raftglass newcomer S2 to S1 of S1 S2 S3 in a new cluster
 //! term 7 met S3 | S1 to S2 of S1 S2 S3 in cluster 52b0c6a1f3d94e77
-//! catching-up generation=2 skips-panics=6@2
+//! catching-up generation=2
 //! ```
 //!
-//! The second line of the reply lists optional details, and unknown ones are ignored. Version 0.2 neither
-//! sends nor reads it. Earlier versions close the connection without a reply.
+//! The second line of the reply lists optional details, and unknown ones are ignored. It is sent even if it is
+//! empty: version 0.2 omits it, and 0.9.1 skips panics beside such a peer. Earlier versions close the connection without a reply.
 
 use super::frames::{invalid_data, read_line};
 use super::identity::{Handshake, Identity, MAX_HANDSHAKE_BYTES};
 use super::reply::parse_server_id;
 use super::wrapped_stream::{Stream, Wrapper};
 use crate::runtime::format_servers;
-use raftglass_raft::{EntryId, Index, ServerId, ServerSet, Term};
+use raftglass_raft::{ServerId, ServerSet, Term};
 use std::io::{self, BufRead, BufReader};
 use std::time::Duration;
 
@@ -35,7 +34,6 @@ const REPLACE: &str = "replace";
 const HAS_RUN: &str = "has-run";
 const CATCHING_UP: &str = "catching-up";
 const GENERATION_PREFIX: &str = "generation=";
-const SKIPS_PANICS_PREFIX: &str = "skips-panics=";
 
 /// A peer's reply to a newcomer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -43,18 +41,6 @@ pub(super) struct MembershipReply {
     pub(super) state: PeerState,
     /// The [generation](super::Settings::generation) of a member's log, or of a newcomer's state.
     pub(super) generation: Option<u64>,
-    pub(super) panic_rule: PanicRule,
-}
-
-/// A server's behaviour after a panic, if its service leaves that open. See [`old_panics`](super::old_panics).
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum PanicRule {
-    /// The server stops.
-    Stops,
-    /// The server continues after entries up to this index and term, and stops at later ones.
-    SkipsUntil(EntryId),
-    /// The server runs version 0.2, and always continues.
-    Skips,
 }
 
 /// The membership of the server that replies to a newcomer.
@@ -62,7 +48,7 @@ pub(super) enum PanicRule {
 pub(super) enum PeerState {
     /// The server also has an empty data directory and has not joined the cluster yet.
     Newcomer {
-        /// Whether it was started with [`replace`](super::Settings::replace).
+        /// Whether its directory was created as a [replacement](super::Settings::create_replacement).
         replace: bool,
         /// Whether a peer has reported that it worked with the server before.
         has_run: bool,
@@ -107,11 +93,7 @@ impl MembershipReply {
         };
         let flags = flags.into_iter().filter(|(_, is_set)| *is_set).map(|(flag, _)| flag.to_owned());
         let generation = self.generation.map(|generation| format!("{GENERATION_PREFIX}{generation}"));
-        let skips_panics = match self.panic_rule {
-            PanicRule::SkipsUntil(last) => Some(format!("{SKIPS_PANICS_PREFIX}{}@{}", last.index, last.term)),
-            PanicRule::Stops | PanicRule::Skips => None,
-        };
-        let details: Vec<String> = flags.chain(generation).chain(skips_panics).collect();
+        let details: Vec<String> = flags.chain(generation).collect();
         format!("{state}{SEPARATOR}{}\n{}", handshake.text(), details.join(" "))
     }
 
@@ -141,18 +123,7 @@ impl MembershipReply {
             PeerState::Member { term, met, is_catching_up: has(CATCHING_UP) }
         };
         let generation = value(GENERATION_PREFIX).map(str::parse).transpose().ok()?;
-        let panic_rule = match value(SKIPS_PANICS_PREFIX) {
-            Some(last) => {
-                let (index, term) = last.split_once('@')?;
-                PanicRule::SkipsUntil(EntryId {
-                    index: Index(index.parse().ok()?),
-                    term: Term(term.parse().ok()?),
-                })
-            }
-            None if details.is_none() => PanicRule::Skips,
-            None => PanicRule::Stops,
-        };
-        Some((MembershipReply { state, generation, panic_rule }, Handshake::parse(handshake)?))
+        Some((MembershipReply { state, generation }, Handshake::parse(handshake)?))
     }
 }
 
@@ -169,17 +140,14 @@ mod tests {
     #[test]
     fn reply_round_trips() {
         let handshake = Handshake::parse(HANDSHAKE).unwrap();
-        let skips = PanicRule::SkipsUntil(EntryId { index: Index(6), term: Term(2) });
-        for (flag, generation, panic_rule) in
-            [(false, None, PanicRule::Stops), (true, Some(0), skips), (false, Some(u64::MAX), skips)]
-        {
+        for (flag, generation) in [(false, None), (true, Some(0)), (false, Some(u64::MAX))] {
             for state in [
                 PeerState::Newcomer { replace: flag, has_run: false },
                 PeerState::Newcomer { replace: true, has_run: flag },
                 PeerState::Member { term: Term(0), met: ServerSet::EMPTY, is_catching_up: flag },
                 PeerState::Member { term: Term(7), met: ServerSet::up_to(63), is_catching_up: flag },
             ] {
-                let reply = MembershipReply { state, generation, panic_rule };
+                let reply = MembershipReply { state, generation };
                 assert_eq!(read(&format!("{}\n", reply.format(&handshake))), reply);
             }
         }
@@ -192,12 +160,10 @@ mod tests {
         let newcomer = PeerState::Newcomer { replace: false, has_run: false };
         for (text, state) in [("term 7 met S1 S2", member), ("newcomer", newcomer)] {
             let line = format!("{text} | {HANDSHAKE}\n");
-            assert_eq!(
-                read(&line),
-                MembershipReply { state, generation: None, panic_rule: PanicRule::Skips }
-            );
-            let reply = MembershipReply { state, generation: Some(1), panic_rule: PanicRule::Stops };
-            assert!(reply.format(&handshake).starts_with(&line));
+            assert_eq!(read(&line), MembershipReply { state, generation: None });
+            let reply = MembershipReply { state, generation: None };
+            assert_eq!(reply.format(&handshake), line, "an empty second line follows");
+            assert_eq!(read(&format!("{line}skips-panics=6@2\n")), reply);
         }
     }
 }

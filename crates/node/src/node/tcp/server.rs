@@ -1,5 +1,6 @@
 //! Server startup: recovers the data directory, binds the address and spawns the threads.
 
+use super::data_directory::recover;
 use super::empty_server_join::Newcomer;
 use super::event::Event;
 use super::event_loop::EventLoop;
@@ -7,8 +8,8 @@ use super::failure::Failure;
 use super::handles::{Handles, NoHandles, stop_result};
 use super::identity::{ClusterName, Identity};
 use super::listener::{Acceptor, ListenerHandle};
-use super::member_file::{self, Admission, Member};
-use super::old_panics::{OldPanics, last_entry_of_old_peers};
+use super::member_file::{Admission, Member, MemberFile};
+use super::open_files;
 use super::peer_link::{LastContact, Link};
 use super::reply::Reply;
 use super::server_log::{Level, RecentLines};
@@ -17,7 +18,6 @@ use super::service_adapter::ServiceAdapter;
 use super::settings::Settings;
 use super::stopper::Stopper;
 use super::transport::{MAX_COMMAND_BYTES, TcpTransport};
-use super::upgrade_file::{self, Upgrade, UpgradeFile};
 use crate::handle::release::await_release;
 use crate::handle::shared::Shared;
 use crate::handle::{Config, Handle, Status};
@@ -25,8 +25,8 @@ use crate::node::{Node, Replicated, StateMachine, takeover};
 use crate::runtime::disk_thread::DiskThread;
 use crate::runtime::host::{Host, HostDisk};
 use crate::runtime::time::now;
-use crate::store::{LogFile, OpenError, storage_error};
-use raftglass_raft::{Durable, EntryId, Index, Log, Options, ServerId, Term, Write};
+use crate::store::LogFile;
+use raftglass_raft::{Durable, Index, Log, Options, ServerId, Write};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::io;
@@ -63,6 +63,9 @@ const MAX_HANDLE_COMMAND_BYTES: usize = 250 * 1024;
 /// let [s1, s2, s3] = [1, 2, 3].map(|number| ServerId::new(number).unwrap());
 /// let peers = [(s2, "10.0.0.2:4000".into()), (s3, "10.0.0.3:4000".into())];
 /// let settings = Settings::new(s1, "10.0.0.1:4000", peers, "/var/lib/counter");
+/// if std::env::args().any(|argument| argument == "create") {
+///     return settings.create_directory(); // The operator runs this once.
+/// }
 /// let server = Server::start(settings, Replicated::new(Counter(0)))?;
 /// let failure = server.run();
 /// # Ok::<(), raftglass::node::tcp::Failure>(())
@@ -73,7 +76,6 @@ pub struct Server<S: TextService> {
     file: LogFile,
     durable: Durable,
     member: Arc<Member>,
-    upgrade: Arc<UpgradeFile>,
     identity: Arc<Identity>,
     /// Time of the last contact with each peer.
     last_contact: BTreeMap<ServerId, Arc<LastContact>>,
@@ -95,8 +97,9 @@ impl<S: TextService + 'static> Server<S> {
     /// is set.
     ///
     /// # Errors
-    /// Returns a [`Failure`] if the data directory cannot be used, the address cannot be bound, or a thread
-    /// cannot be spawned.
+    /// Returns [`Failure::NoDisk`] if the data directory is missing or empty: a start never
+    /// [creates](Settings::create_directory) it. Also fails if it cannot be used, the address cannot be bound, or a
+    /// thread cannot be spawned.
     pub fn start(mut settings: Settings, service: S) -> Result<Server<S>, Failure> {
         // Allow the same address list, including this server, to be passed to every server.
         settings.peers.remove(&settings.id);
@@ -107,7 +110,6 @@ impl<S: TextService + 'static> Server<S> {
             check_takeover(&settings, &service, durable.log())
                 .map_err(|reason| Failure::IncompatibleLog(settings.data.clone(), reason))?;
         }
-        let upgrade = Arc::new(open_upgrade_file(&settings, &durable, &member)?);
         let listen_error = |error| Failure::Listen(settings.listen.clone(), error);
         let listener = TcpListener::bind(&settings.listen).map_err(listen_error)?;
         let (events, event_receiver) = sync_channel(EVENT_QUEUE_CAPACITY);
@@ -119,13 +121,11 @@ impl<S: TextService + 'static> Server<S> {
         let acceptor = Acceptor {
             identity: identity.clone(),
             member: member.clone(),
-            upgrade: upgrade.clone(),
-            replace: settings.replace,
             generation: settings.generation,
             events: events.clone(),
             last_contact: last_contact.clone(),
             clients: AtomicUsize::new(0),
-            max_clients: settings.clients,
+            max_clients: open_files::max_clients(&settings),
             journal: settings.journal.clone(),
             wrapper: settings.wrapper.clone(),
             recent_errors: RecentLines::default(),
@@ -138,7 +138,6 @@ impl<S: TextService + 'static> Server<S> {
             file,
             durable,
             member,
-            upgrade,
             identity,
             last_contact,
             events,
@@ -187,7 +186,6 @@ impl<S: TextService + 'static> Server<S> {
             if term.is_some() && applied == Some(Index::ZERO) && admission.generation.is_none() {
                 return Err(Failure::UnverifiedState);
             }
-            self.reset_upgrade_file(admission)?;
             self.member
                 .admit(admission, self.identity.effective_name())
                 .map_err(|error| self.member.failure(&error))?;
@@ -213,20 +211,6 @@ impl<S: TextService + 'static> Server<S> {
         Ok(())
     }
 
-    /// Records where the entries of earlier versions end, for a server that joins with an empty log.
-    fn reset_upgrade_file(&self, admission: Admission) -> Result<(), Failure> {
-        let mut upgrade = Upgrade::default();
-        if admission.has_old_peer {
-            upgrade.last_old_entry = last_entry_of_old_peers(&self.identity, &self.settings);
-        }
-        if upgrade == self.upgrade.get() {
-            return Ok(());
-        }
-        self.upgrade.set(upgrade).map_err(|error| {
-            Failure::Disk(self.settings.data.clone(), storage_error(upgrade_file::FILE_NAME, &error))
-        })
-    }
-
     /// Records [`Settings::generation`] for a log that began without one. If it is not set, warns that a lost
     /// database could not be rebuilt.
     fn record_generation(&self) -> Result<(), Failure> {
@@ -246,14 +230,16 @@ impl<S: TextService + 'static> Server<S> {
         Ok(())
     }
 
-    /// Blocks while a thread asks the peers whether this server, whose data directory is empty, may join.
+    /// Blocks while a thread asks the peers whether this server, whose data directory is new, may join.
     /// Clients are redirected meanwhile.
     fn await_admission(&self, handles: &mut impl Handles<S>) -> Result<Admission, Failure> {
         let waiter = Arc::new(());
+        let MemberFile { known_to, is_replacement, .. } = *self.member.state();
         let newcomer = Newcomer {
             identity: self.identity.clone(),
             settings: self.settings.clone(),
-            known_to: self.member.state().known_to,
+            known_to,
+            is_replacement,
             events: self.events.clone(),
             waiter: Arc::downgrade(&waiter),
         };
@@ -287,7 +273,6 @@ impl<S: TextService + 'static> Server<S> {
             mut file,
             durable,
             member,
-            upgrade,
             identity,
             last_contact,
             events,
@@ -321,8 +306,7 @@ impl<S: TextService + 'static> Server<S> {
             heartbeat: settings.heartbeat_interval(),
         };
         let (members, options) = (settings.members(), Options::for_service());
-        let old_panics = OldPanics::new(upgrade, identity.clone(), &settings, durable.log());
-        let service = ServiceAdapter::new(service, &settings, old_panics);
+        let service = ServiceAdapter::new(service, &settings);
         let mut node = Node::start(settings.id, members, options, durable, host, service);
         node.await_committed_commands();
         node.resume(settings.applied.unwrap_or_default());
@@ -373,59 +357,4 @@ fn check_takeover(settings: &Settings, service: &impl TextService, log: &Log) ->
         return Ok(());
     }
     takeover::check_sizes(log, MAX_COMMAND_BYTES)
-}
-
-/// Opens the `upgrade` file. If it is missing, an earlier version wrote the whole log.
-fn open_upgrade_file(
-    settings: &Settings,
-    durable: &Durable,
-    member: &Member,
-) -> Result<UpgradeFile, Failure> {
-    // Version 0.2 knew no generations, and refuses a `member` file with one.
-    let has_generation = member.state().generation.is_some();
-    let last_old_entry = if has_generation { EntryId::default() } else { durable.log().last() };
-    UpgradeFile::open(&settings.data, last_old_entry).map_err(|error| {
-        Failure::Directory(OpenError::Failed { file: settings.data.join(upgrade_file::FILE_NAME), error })
-    })
-}
-
-/// Opens and validates the data directory, and recovers its state. A new directory gets an initial write
-/// first, so that it is never treated as new again.
-fn recover(settings: &Settings) -> Result<(LogFile, Durable, Member), Failure> {
-    let Settings { id, data, .. } = settings;
-    if settings.existing && !data.is_dir() {
-        return Err(Failure::NoDisk(data.clone()));
-    }
-    // A start creates `lock` before any other file, so a member file without it is left over from a deleted
-    // disk.
-    let is_leftover = data.join(member_file::FILE_NAME).exists() && !data.join("lock").exists();
-    let mut file = LogFile::open(data).map_err(Failure::Directory)?;
-    let is_known = |file: &str| {
-        [member_file::FILE_NAME, upgrade_file::FILE_NAME].contains(&file.strip_suffix(".new").unwrap_or(file))
-    };
-    let foreign: Vec<&str> =
-        file.foreign().iter().map(String::as_str).filter(|file| !is_known(file)).collect();
-    if !foreign.is_empty() {
-        let line = format!("unknown files in {}: {}", data.display(), foreign.join(", "));
-        settings.journal.log(Level::Warn, *id, line);
-    }
-    let durable =
-        file.recover().map_err(|corruption| Failure::Corrupt(file.path_of(&corruption.cell), corruption))?;
-    let new = file.is_new();
-    if new && (settings.existing || is_leftover) {
-        let _ = is_leftover.then(|| std::fs::remove_file(data.join("lock")));
-        return Err(Failure::NoDisk(data.clone()));
-    }
-    // A directory without a vote or an entry may still be claimed by another server.
-    let unused = durable.term() == Term::ZERO && durable.log().last_index() == Index::ZERO;
-    let member = Member::open(settings, new, unused)?;
-    if let Some(owner) = file.owner().filter(|owner| owner != id && !unused) {
-        return Err(Failure::Foreign(file.path_of("log"), owner));
-    }
-    file.set_owner(*id);
-    if new {
-        let first = Write { term: Term::ZERO, vote: None, log: Log::default(), changed_from: Index(1) };
-        file.write(&first).map_err(|error| Failure::Disk(data.clone(), error))?;
-    }
-    Ok((file, durable, member))
 }

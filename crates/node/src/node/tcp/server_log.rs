@@ -211,6 +211,7 @@ mod tests {
         let id = ServerId::new(1).unwrap();
         let mut settings = Settings::new(id, "127.0.0.1:0", [], &data);
         (settings.journal, settings.memory) = (Journal::tracing(), Some(1));
+        settings.create_directory().expect("a new directory");
         let server = Server::start(settings, Replicated::new(NoopMachine)).unwrap();
         let (address, stopper, (events, seen)) = (server.address().to_string(), server.stopper(), channel());
         let run = move || {

@@ -21,26 +21,11 @@ pub struct Settings {
     pub listen: String,
     /// Addresses of the other servers. An entry for this server is ignored.
     pub peers: BTreeMap<ServerId, String>,
-    /// The data directory, used only by this server. It is created if it does not exist.
+    /// The data directory, used only by this server. [`create_directory`](Settings::create_directory) creates it.
     pub data: PathBuf,
-    /// Whether the data directory must already hold the server's state. If `true`, a start with an empty
-    /// directory fails immediately. If `false`, the default, such a start succeeds only if no peer has worked
-    /// with this server before. A majority of empty directories still looks like a new cluster, so set this
-    /// after the first start.
-    pub existing: bool,
-    /// Whether this server's disk is permanently lost, which allows it to start with an empty data directory
-    /// although its peers have worked with it. The server waits until it has reached all peers, and votes
-    /// again once it has all committed entries. Has no effect if the directory holds state. Unset it afterwards,
-    /// or a wrong path would be treated as a lost disk. Default: `false`.
-    pub replace: bool,
     /// The last applied log index of a service that persists its own state, for example in a database; 0 on
     /// the first start. Only later entries are applied. With `None`, the default, every start replays the
     /// whole log.
-    ///
-    /// If this is set, a panic in the service stops the server, because the cause may be the database rather
-    /// than the command. The client retries at another server, and a restart continues from the stored state.
-    /// A command that always panics would thus stop all servers, so such a service must reply with an error
-    /// instead.
     ///
     /// The server stops if the index is beyond the end of the cluster's log.
     pub applied: Option<Index>,
@@ -49,7 +34,7 @@ pub struct Settings {
     ///
     /// A server records the generation at its first start with this setting, also for an existing log. It then
     /// refuses a state of another generation, such as an empty database or a backup from an earlier log. With
-    /// `None`, the default, nothing is recorded. A [replaced](Settings::replace) server then refuses an
+    /// `None`, the default, nothing is recorded. A [replaced](Settings::create_replacement) server then refuses an
     /// [`applied`](Settings::applied) index of 0, because the log may not hold the whole state; every server
     /// warns of that at startup.
     pub generation: Option<u64>,
@@ -59,9 +44,10 @@ pub struct Settings {
     /// The heartbeat interval. If it is not below the minimum election timeout, half of that timeout is used
     /// instead. Default: 100 ms.
     pub heartbeat: Duration,
-    /// Maximum number of client connections, each of which uses a thread and a file descriptor. Near the
-    /// limit, idle clients are disconnected, and reconnect for their next request. Clients beyond the limit
-    /// get a busy reply that states the limit. With 0, only the server's handle is served. Default: 448.
+    /// Maximum number of client connections, each of which uses a thread and a file descriptor, or two with a
+    /// wrapper. The server lowers it, and logs that, if the process's limit of open files would leave too few for its
+    /// peers. Near the limit, idle clients are disconnected, and reconnect for their next request. Clients beyond the
+    /// limit get a busy reply that states the limit. With 0, only the server's handle is served. Default: 448.
     pub clients: usize,
     /// Limit on the queue of the server's [handle](super::Server::spawn). See
     /// [`Config::max_queued_bytes`](crate::handle::Config::max_queued_bytes). TCP clients do not count, because each
@@ -95,8 +81,6 @@ impl Settings {
             listen: listen.into(),
             peers: peers.into_iter().collect(),
             data: data.as_ref().into(),
-            existing: false,
-            replace: false,
             applied: None,
             generation: None,
             election_timeout: Duration::from_millis(500)..=Duration::from_millis(1000),

@@ -120,10 +120,6 @@ impl<M: TypedStateMachine> StateMachine for Json<M> {
         Self::encode(self.0.run_at(index, Self::parse_logged(command)))
     }
 
-    fn continues_after_panic(&self, command: &[u8]) -> bool {
-        Self::parse(command).is_ok()
-    }
-
     fn recall(&self, index: Index, command: &[u8]) -> Option<String> {
         self.0.recall(index, Self::parse(command).ok()?).map(Self::encode)
     }
@@ -333,6 +329,7 @@ mod tests {
         let data = env::temp_dir().join(format!("raftglass-typed-{name}-{}", process::id()));
         let mut settings = Settings::new(ServerId::new(1).unwrap(), "127.0.0.1:0", [], &data);
         settings.journal = Journal::new(|_| {});
+        settings.create_directory().expect("a new directory");
         let server = Server::start(settings, Replicated::new(Json(Notes::default()))).unwrap();
         let (address, stopper) = (server.address().to_string(), server.stopper());
         let running = thread::Builder::new().spawn(move || server.run()).unwrap();

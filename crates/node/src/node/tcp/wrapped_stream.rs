@@ -1,10 +1,11 @@
 //! TCP connections with an optional wrapper, such as TLS.
 
 use super::interruptions::{is_interrupted, retry_interrupted};
+use super::name_lookups::resolve;
 use crate::runtime::time::instant_now;
 use std::fmt;
 use std::io::{self, ErrorKind, Read, Write};
-use std::net::{TcpStream, ToSocketAddrs as _};
+use std::net::{SocketAddr, TcpStream};
 use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -93,14 +94,24 @@ pub(super) struct Stream {
 }
 
 impl Stream {
-    /// Connects to `server`, trying each of its addresses, since `localhost` may resolve to `::1` first.
+    /// Resolves `server` without a timeout, and connects as [`connect_to`](Stream::connect_to) does.
+    pub(super) fn connect(server: &str, timeout: Duration, wrapper: Option<&Wrapper>) -> io::Result<Stream> {
+        Stream::connect_to(server, resolve(server)?, timeout, wrapper)
+    }
+
+    /// Connects to `server`, trying each of its `addresses`, since `localhost` may resolve to `::1` first.
     /// `timeout` applies to each attempt and to later reads and writes.
     ///
     /// # Errors
-    /// Returns the error of the name resolution, of the last address tried, or of the wrapper.
-    pub(super) fn connect(server: &str, timeout: Duration, wrapper: Option<&Wrapper>) -> io::Result<Stream> {
+    /// Returns the error of the last address tried, or of the wrapper.
+    pub(super) fn connect_to(
+        server: &str,
+        addresses: Vec<SocketAddr>,
+        timeout: Duration,
+        wrapper: Option<&Wrapper>,
+    ) -> io::Result<Stream> {
         let mut last_error = ErrorKind::NotFound.into();
-        for address in server.to_socket_addrs()? {
+        for address in addresses {
             match TcpStream::connect_timeout(&address, timeout) {
                 Ok(tcp) => {
                     let wrap = wrapper.map(|wrapper| |tcp| (wrapper.connect)(tcp, server));

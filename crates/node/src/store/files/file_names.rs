@@ -42,7 +42,7 @@ pub(super) fn classify(file: &str) -> FileKind {
     }
 }
 
-/// Returns whether `file` is a block or a temporary file that a `FileStore` wrote. The name alone does not tell,
+/// Returns whether `file` is a block or a temporary file of the first release. The name alone does not tell,
 /// because an operator may call a copy `log-20270101`. A file that cannot be read does not count.
 pub(super) fn is_own_file(directory: &impl Directory, file: &str) -> bool {
     let name = file.strip_suffix(TEMP_SUFFIX).unwrap_or(file);

@@ -1,7 +1,8 @@
 //! The `Directory` implementation for the real file system.
 
 use super::file_names::LOCK;
-use super::{Directory, OpenError};
+use super::{Directory, OpenError, member_format};
+use crate::store::key::{LOG, STATE};
 use std::fs::{self, File, OpenOptions, TryLockError};
 use std::io::{self, BufRead, BufReader, ErrorKind, Seek as _, SeekFrom, Write as _};
 use std::path::{self, Path, PathBuf};
@@ -30,13 +31,36 @@ pub struct OsDirectory {
 }
 
 impl OsDirectory {
-    /// Opens and locks the directory at `path`, creating it and its parents if necessary.
+    /// Opens and locks the directory of a server that has run before.
+    ///
+    /// # Errors
+    /// Returns [`OpenError::Missing`], and creates nothing, if it has no file `log`, `state` or `member`. Returns
+    /// [`OpenError::InUse`] if it is already locked, or [`OpenError::Failed`] on an I/O error.
+    pub fn open(path: &Path) -> Result<OsDirectory, OpenError> {
+        if path.is_file() {
+            return Err(OpenError::failed(path, not_a_directory()));
+        }
+        // In every release, a server's directory has at least one of these.
+        for name in [LOG, STATE, member_format::FILE_NAME] {
+            let file = path.join(name);
+            if file.try_exists().map_err(|error| OpenError::failed(path, error))? && file.is_file() {
+                return OsDirectory::lock(path);
+            }
+        }
+        Err(OpenError::Missing(path.into()))
+    }
+
+    /// Creates the directory at `path` and its parents if necessary, and locks it. Its contents are not checked.
     ///
     /// # Errors
     /// Returns [`OpenError::InUse`] if it is already locked, or [`OpenError::Failed`] if it or its lock file
     /// cannot be created.
-    pub fn open(path: &Path) -> Result<OsDirectory, OpenError> {
+    pub fn create(path: &Path) -> Result<OsDirectory, OpenError> {
         create_dir_durably(path).map_err(|error| OpenError::failed(path, error))?;
+        OsDirectory::lock(path)
+    }
+
+    fn lock(path: &Path) -> Result<OsDirectory, OpenError> {
         // An absolute path stays valid if the working directory changes.
         let path = path::absolute(path).map_err(|error| OpenError::failed(path, error))?;
         let handle = if cfg!(unix) { File::open(&path).ok() } else { None };
@@ -202,15 +226,16 @@ fn create_dir_durably(path: &Path) -> io::Result<()> {
     }
     create_dir_durably(parent)?;
     match fs::create_dir(path) {
-        Err(error) if error.kind() == ErrorKind::AlreadyExists && !path.is_dir() => Err(io::Error::new(
-            ErrorKind::NotADirectory,
-            "expected a directory, found a file or a broken link",
-        )),
+        Err(error) if error.kind() == ErrorKind::AlreadyExists && !path.is_dir() => Err(not_a_directory()),
         Err(error) if error.kind() != ErrorKind::AlreadyExists => Err(error),
         _ if cfg!(unix) => sync_directory(&File::open(parent)?),
         // Other systems cannot open a directory as a file. Their file system journal keeps renames in order.
         _ => Ok(()),
     }
+}
+
+fn not_a_directory() -> io::Error {
+    io::Error::new(ErrorKind::NotADirectory, "expected a directory, found a file or a broken link")
 }
 
 fn sync_directory(handle: &File) -> io::Result<()> {
@@ -257,11 +282,11 @@ mod tests {
     #[test]
     fn drop_releases_the_locks_even_if_the_handles_were_duplicated() {
         let path = std::env::temp_dir().join(format!("raftglass-inherited-lock-{}", std::process::id()));
-        let directory = OsDirectory::open(&path).unwrap();
+        let directory = OsDirectory::create(&path).unwrap();
         let _duplicates =
             [&directory.lock, directory.handle.as_ref().unwrap()].map(|file| file.try_clone().unwrap());
         drop(directory);
-        let reopened = OsDirectory::open(&path).map(drop);
+        let reopened = OsDirectory::create(&path).map(drop);
         fs::remove_dir_all(&path).unwrap();
         assert!(reopened.is_ok(), "{reopened:?}");
     }
@@ -269,7 +294,7 @@ mod tests {
     #[test]
     fn an_open_file_is_lost_only_through_the_directory() {
         let path = std::env::temp_dir().join(format!("raftglass-open-file-{}", std::process::id()));
-        let mut directory = OsDirectory::open(&path).unwrap();
+        let mut directory = OsDirectory::create(&path).unwrap();
         for text in ["old", "new"] {
             directory.write("log.new", text.as_bytes()).map(drop).unwrap();
             directory.rename("log.new", "log").unwrap();

@@ -68,7 +68,7 @@ fn no_commands_at_all_are_refused() {
     propose(&mut leader).expect("the limit is not reached");
     let before = leader.raft.clone();
     let nothing = leader.raft.propose_all(std::iter::empty::<Vec<u8>>(), &mut leader.output);
-    assert_eq!((nothing, &leader.raft), (Err(Refusal::NO_COMMANDS), &before));
+    assert_eq!((nothing, &leader.raft), (Err(Refusal::NoCommands), &before));
     let mut follower = Server::with_log(2, 3, 2, &[]);
     let nothing = follower.raft.propose_all(std::iter::empty::<Vec<u8>>(), &mut follower.output);
     assert_eq!(nothing, Err(Refusal::NotLeader { leader: None }));

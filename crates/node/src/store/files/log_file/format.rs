@@ -76,13 +76,13 @@ pub(super) struct Content {
     pub(super) has_flushed_length: bool,
     /// The server that owns the file, if the header records one.
     pub(super) owner: Option<ServerId>,
-    /// Whether the file has reached or passed the state found in leftover files of the older `FileStore`
+    /// Whether the file has reached or passed the state found in leftover files of the cell
     /// format. `true` if there are no such files.
     pub(super) covers_other: bool,
 }
 
 /// Parses a log file, ignoring a last write that a crash left incomplete. `other` is the term, vote and last
-/// entry ID in leftover files of the older `FileStore` format, if any. It affects only
+/// entry ID in leftover files of the cell format, if any. It affects only
 /// `Content::covers_other`, which is set if this file has reached that state. The outer error is an I/O error.
 pub(super) fn parse_file(
     mut file: impl BufRead,
