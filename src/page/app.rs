@@ -32,7 +32,7 @@ use crate::page::common::dom::{site_file, url};
 use crate::page::common::message::open_request::{
     OpenRequest, OpenStepResult, Outcome, RunSource, Ticket, UrlChange,
 };
-use crate::page::common::message::{Dialog, Msg};
+use crate::page::common::message::{Dialog, Msg, SavedRunsStatus};
 use crate::page::common::widgets::dialog;
 use crate::page::common::widgets::memoized_component::part;
 use course_offer::CourseOffer;
@@ -111,6 +111,7 @@ pub struct App {
     /// The seed that the *New run* dialog suggests.
     suggested_seed: u64,
     saved_runs: Rc<[SavedRun]>,
+    saved_runs_status: SavedRunsStatus,
     /// The *New run* dialog's fields for the number of servers and the seed.
     new_run_fields: (NodeRef, NodeRef),
     root: NodeRef,
@@ -196,6 +197,7 @@ impl Component for App {
             options,
             suggested_seed: opening::random_seed(),
             saved_runs: Rc::default(),
+            saved_runs_status: SavedRunsStatus::Idle,
             new_run_fields: (NodeRef::default(), NodeRef::default()),
             root: NodeRef::default(),
             on,

@@ -11,14 +11,12 @@ pub mod practice;
 pub mod practice_ui;
 pub(crate) mod wrong_answers;
 
-use crate::Label;
-
 /// Returns the title of a lesson, with the kind of task.
-pub fn lesson_title(title: &Label) -> String {
+pub fn lesson_title(title: &str) -> String {
     t!("Lesson: {title}", title)
 }
 
 /// Returns the title of a challenge, with the kind of task.
-pub fn challenge_title(title: &Label) -> String {
+pub fn challenge_title(title: &str) -> String {
     t!("Challenge: {title}", title)
 }

@@ -9,6 +9,7 @@ mod detours;
 mod endings;
 mod generated;
 mod moves;
+mod places;
 mod playable;
 mod rest;
 mod storage;

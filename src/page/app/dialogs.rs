@@ -1,7 +1,7 @@
 //! The contents of each dialog. Those that belong to a run are rendered by its tools.
 
 use crate::page::common::message::exits::can_leave;
-use crate::page::common::message::{Dialog, Msg};
+use crate::page::common::message::{Dialog, Msg, SavedRunsStatus};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::dialog_header;
 use crate::page::common::widgets::memoized_component::part;
@@ -9,7 +9,8 @@ use crate::page::learn::introduction;
 use crate::page::panels::details::legend;
 use crate::page::panels::dock::dialog::PanelsDialog;
 use crate::page::search::palette::answer_search::AnswerSearch;
-use crate::page::share::saved_runs::{NewRunDialog, SavedRun};
+use crate::page::share::new_run::NewRunForm;
+use crate::page::share::saved_runs::{SavedRun, SavedRunList};
 use crate::page::traces::debug_dialog;
 use raftglass_embed::Layout;
 use raftglass_text::learn::introduction::AGAIN;
@@ -28,6 +29,7 @@ pub struct DialogProps {
     /// The seed that is suggested for a new run.
     pub seed: u64,
     pub saved_runs: Rc<[SavedRun]>,
+    pub saved_runs_status: SavedRunsStatus,
     /// The new run's `select` for the number of servers, and its `input` for the seed.
     pub fields: (NodeRef, NodeRef),
     pub layout: Layout,
@@ -41,13 +43,7 @@ pub fn dialog(kind: Dialog, props: &DialogProps) -> Html {
         Dialog::Legend => html! {
             <>{ dialog_header(text::LEGEND, &props.on) }{ part(legend::StageLegend) }</>
         },
-        Dialog::NewRun => part(NewRunDialog {
-            servers: props.servers,
-            seed: props.seed,
-            saved_runs: props.saved_runs.clone(),
-            fields: props.fields.clone(),
-            on: props.on.clone(),
-        }),
+        Dialog::NewRun => new_run(props),
         Dialog::Panels => part(PanelsDialog { layout: props.layout, on: props.on.clone() }),
         Dialog::Palette => html! { <AnswerSearch on={&props.on} /> },
         Dialog::Debug => debug_dialog::view(&props.on),
@@ -59,6 +55,14 @@ pub fn dialog(kind: Dialog, props: &DialogProps) -> Html {
         | Dialog::Embed
         | Dialog::Learn => Html::default(),
     }
+}
+
+fn new_run(
+    DialogProps { servers, seed, saved_runs, saved_runs_status, fields, on, .. }: &DialogProps,
+) -> Html {
+    let form = NewRunForm { servers: *servers, seed: *seed, fields: fields.clone(), on: on.clone() };
+    let list = SavedRunList { runs: saved_runs.clone(), status: *saved_runs_status, on: on.clone() };
+    html! { <>{ part(form) }{ part(list) }</> }
 }
 
 /// Renders the list of keyboard shortcuts. Single-key shortcuts can be disabled, for users who trigger them

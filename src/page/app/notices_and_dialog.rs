@@ -6,7 +6,7 @@ use crate::page::app::dialogs::DialogProps;
 use crate::page::app::lazy;
 use crate::page::app::open_run::OpenRun;
 use crate::page::app::tools::{RunEvent, Slot};
-use crate::page::common::message::{Dialog, Msg};
+use crate::page::common::message::{Dialog, Msg, SavedRunsStatus};
 use crate::page::common::opening;
 use crate::page::common::widgets::dialog;
 use raftglass_text::{self as text, Label};
@@ -40,6 +40,7 @@ impl App {
     pub(super) fn show_dialog(&mut self, ctx: &Context<App>, dialog: Option<Dialog>) {
         dialog::close();
         self.dialog = dialog;
+        self.saved_runs_status = SavedRunsStatus::Idle;
         self.suggested_seed = opening::random_seed();
         if dialog.is_some() {
             self.load_views(ctx);
@@ -95,6 +96,7 @@ impl App {
             servers: self.run.as_ref().map_or(opening::DEFAULT_SERVERS, OpenRun::server_count),
             seed: self.suggested_seed,
             saved_runs: self.saved_runs.clone(),
+            saved_runs_status: self.saved_runs_status,
             fields: self.new_run_fields.clone(),
             layout: self.run.as_ref().map_or(self.layout, |run| run.layout),
             on: self.on.clone(),

@@ -7,7 +7,7 @@ use super::{App, AppMsg, spawn};
 use crate::page::app::empty_state::EmptyState;
 use crate::page::app::lazy;
 use crate::page::app::open_run::OpenRun;
-use crate::page::common::browser::{KeepReplaced, Opened, PageSession};
+use crate::page::common::browser::{self, KeepReplaced, Opened, PageSession};
 use crate::page::common::message::open_request::{
     Access, Fetching, OpenOptions, OpenRequest, OpenStepResult, Outcome, RunSource, Ticket, UrlChange,
 };
@@ -96,6 +96,7 @@ impl App {
             RunSource::FromDisks(run) => OpenTarget::FromDisks(run),
             RunSource::TooLong(run) => OpenTarget::TooLong(run),
         };
+        let is_deleted = matches!(&request.source, RunSource::Saved(run) if !browser::run_exists(run));
         // A dialog that the URL requests stays open while the visit's first run opens.
         if !matches!(request.source, RunSource::Visit | RunSource::UrlScript(_)) {
             self.dialog = None;
@@ -104,6 +105,9 @@ impl App {
         let url = mem::replace(&mut request.options.url, UrlChange::Keep);
         self.change_url(url);
         self.close_run();
+        if is_deleted {
+            self.show_notice(text::DELETED_RUN_REPLACED.as_str());
+        }
         let on_progress = ticket.progress_callback(text::OPENING, &self.on);
         let on = self.on.clone();
         await_step(

@@ -10,7 +10,7 @@ use crate::page::panels::dock::sizes::docks_are_beside_stage;
 use crate::page::panels::network::NetworkPanel;
 use crate::page::panels::panel::{PanelContext, PanelState as _};
 use crate::page::panels::safety::{self, ViolationHighlight};
-use crate::page::share::{links_and_files, saved_runs};
+use crate::page::share::{links_and_files, run_cleanup};
 use crate::page::stage::annotations::Annotations;
 use crate::page::stage::announcements::LiveRegion;
 use crate::page::stage::card::{self, SelectionCard};
@@ -45,7 +45,7 @@ pub struct StageTools {
 
 pub fn create(PanelContext { run, timeline, .. }: &mut PanelContext) -> Box<dyn Tools> {
     timeline.start_tracks(run);
-    run.session.run().into_iter().for_each(saved_runs::delete_disposable);
+    run.session.run().into_iter().for_each(run_cleanup::delete_disposable);
     Box::new(StageTools {
         network: NetworkPanel::new(run.session.world()),
         presenter: Presenter::new(run),

@@ -4,7 +4,7 @@ use super::empty_state::EmptyState;
 use super::{App, AppMsg, spawn};
 use crate::page::app::tools::RunEvent;
 use crate::page::common::dom::key_buffer;
-use crate::page::common::message::{Dialog, Msg};
+use crate::page::common::message::{Dialog, Msg, SavedRunsStatus};
 use crate::page::common::widgets::dialog;
 use crate::page::common::widgets::loading::Loading;
 use crate::page::common::{browser, languages, opening, preferences};
@@ -43,11 +43,14 @@ impl App {
                 spawn(ctx, Box::pin(delete));
             }
             Msg::RunsDeleted(all_deleted) => {
-                if !all_deleted {
-                    self.show_notice(text::NOT_DELETED.as_str());
-                }
+                self.saved_runs_status =
+                    if all_deleted { SavedRunsStatus::Idle } else { SavedRunsStatus::NotDeleted };
                 browser::retry_preferences(|notice| self.dismiss_notice(&notice.into()));
                 self.handle_message(ctx, Msg::RetrySaving);
+                self.refresh_saved_runs();
+            }
+            Msg::SavedRuns(status) => {
+                self.saved_runs_status = status;
                 self.refresh_saved_runs();
             }
             Msg::SavingResumed => self.register_run(),

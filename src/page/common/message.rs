@@ -108,6 +108,8 @@ pub enum Msg {
     DeleteRuns(Vec<RunId>),
     /// Deleting saved runs has finished: `true` if all were deleted.
     RunsDeleted(bool),
+    /// Reloads the list of saved runs, and shows it with this status.
+    SavedRuns(SavedRunsStatus),
     /// Tries again to save a run for which the storage had no space.
     RetrySaving,
     /// Saves the run again, after it was removed from the storage.
@@ -246,6 +248,18 @@ impl Selection {
             _ => None,
         }
     }
+}
+
+/// The question or problem that the list of saved runs shows.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum SavedRunsStatus {
+    Idle,
+    /// The selected runs are deleted once the user confirms.
+    Confirming,
+    /// A run was not deleted, because another tab has it open.
+    NotDeleted,
+    /// The run to open has been deleted.
+    NotFound,
 }
 
 /// A modal dialog of the page.

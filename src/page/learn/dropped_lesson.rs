@@ -5,6 +5,7 @@
 
 use super::script_loading::{MAX_SCRIPT_BYTES, Problems, problem};
 use super::url_script;
+use crate::page::common::browser::task_runs::Browser;
 use crate::page::common::browser::{self, Area, WebStorage, failed_writes};
 use crate::page::common::dom::url;
 use crate::page::common::message::Msg;
@@ -14,10 +15,12 @@ use crate::page::common::opening;
 use js_sys::Uint8Array;
 use raftglass_embed::{Options, ScriptSource};
 use raftglass_node::store::Storage as _;
+use raftglass_run::RunId;
 use raftglass_run::share::{FromFile, from_file};
 use raftglass_script::script::{Script, WhyFailed};
 use raftglass_text::share::storyboard as labels;
 use raftglass_text::{self as text, learn::lessons};
+use raftglass_view::learn::platform::RunNotes as _;
 use raftglass_view::learn::visit::{DROPPED_PREFIX, dropped_file};
 use raftglass_view::share::storyboard::is_lesson_or_challenge;
 use wasm_bindgen_futures::JsFuture;
@@ -78,8 +81,10 @@ pub async fn open(file: &File, ticket: &Ticket, on: &Callback<Msg>) -> Option<Op
     store(&name, &script);
     warnings.into_iter().for_each(|warning| on.emit(ImportMsg::Notice(warning).into()));
     let query = Options { script: Some(ScriptSource::Url(script_url)), ..Options::default() }.to_string();
-    // A new version of the open file takes the place of the old one.
-    let replaced = browser::last_run_of_tab().filter(|_| dropped_file(&options) == Some(&name));
+    // A new version of the open file takes the place of the old one, unless that has answers.
+    let has_no_answers = |run: &RunId| Browser.task_of(run).is_none_or(|task| task.answers() == 0);
+    let replaced =
+        browser::last_run_of_tab().filter(|run| dropped_file(&options) == Some(&name) && has_no_answers(run));
     Some(OpenRequest::from(launch).with_url(UrlChange::Push(Some(query))).replacing(replaced))
 }
 

@@ -2,6 +2,7 @@
 
 mod course_list;
 mod exam_printing;
+mod progress_link;
 
 use super::card::{lesson_button, practice_msg};
 use super::practice::question_generation;
@@ -28,8 +29,6 @@ use raftglass_text::{self as text, Label};
 use raftglass_view::learn::course::{self, CHAPTERS, Chapter, CourseStatus, Step};
 use raftglass_view::learn::lesson_bookmark::Bookmark;
 use raftglass_view::learn::platform::RunNotes as _;
-use raftglass_view::learn::progress::{ProgressLink, link_fragment};
-use web_sys::window;
 use yew::{AttrValue, Callback, Html, html};
 
 /// The state of the Learn dialog.
@@ -40,24 +39,11 @@ pub struct LearnDialog {
     status: CourseStatus,
     /// The frequently asked question whose answer is shown first.
     answer: Option<&'static Question>,
-    /// Whether the link in the URL that transfers a learner's progress was truncated.
-    link_truncated: bool,
+    /// The reason why the progress in the URL's link was not imported completely.
+    link_problem: Option<Label>,
     pub printable_exam: PrintableExam,
     /// The task whose script is being fetched.
     loading: Option<Step>,
-}
-
-/// Reads a learner's transferred progress from the URL's fragment, and removes it there. Returns `None` if
-/// there is none.
-fn take_progress_link() -> Option<ProgressLink> {
-    let window = window()?;
-    let fragment = window.location().hash().ok()?;
-    let link = ProgressLink::read(fragment.strip_prefix('#')?)?;
-    let url = window.location().href().ok()?;
-    let history = window.history().ok()?;
-    // The state names the entry's run, which a reload returns to.
-    history.replace_state_with_url(&history.state().ok()?, "", url.split('#').next()).ok()?;
-    Some(link)
 }
 
 impl LearnDialog {
@@ -111,15 +97,16 @@ impl LearnDialog {
         }
     }
 
-    /// Opens a task of the course, and moves the learner's position there unless it is finished. With
-    /// `resume`, a started lesson opens at the step where it was left, and a task that is already open stays
-    /// as it is.
+    /// Opens a task of the course. With `resume`, the learner has chosen to continue there: it becomes the position
+    /// unless it is finished, a started lesson opens at its place, and a task that is already open stays as it is.
     fn open_step(&mut self, run: &RunState, step: Step, resume: bool) {
         let status = next_task::stored_status();
-        if !status.is_finished(step) {
+        if resume && !status.is_finished(step) {
             next_task::move_to(step);
             let open_task = run.session.run().and_then(|run| Browser.open_task(run));
-            if resume && open_task.is_some_and(|note| step.is_attempted_in(&note)) {
+            if open_task
+                .is_some_and(|note| step.is_attempted_in(&note) && !status.progress.is_ahead_of(&note))
+            {
                 return run.on.emit(Msg::Dialog(None));
             }
         }
@@ -142,21 +129,11 @@ impl LearnDialog {
         self.is_open = is_open;
         self.loading = None;
         if is_open {
-            if let Some(ProgressLink { progress, learner, is_cut }) = take_progress_link() {
-                self.link_truncated = is_cut;
-                next_task::update_status(|stored| stored.merge(&CourseStatus { progress, learner }));
-            }
+            self.link_problem = progress_link::import().or(self.link_problem);
             self.status = next_task::stored_status();
         } else {
-            (self.answer, self.link_truncated) = (None, false);
+            (self.answer, self.link_problem) = (None, None);
         }
-    }
-
-    /// Returns the link that transfers the learner's progress to another browser.
-    fn progress_link(&self) -> String {
-        let page = window().and_then(|window| window.location().href().ok()).unwrap_or_default();
-        let page = page.split(['?', '#']).next().unwrap_or_default();
-        format!("{page}?learn#{}", link_fragment(&self.status.progress, &self.status.learner))
     }
 
     pub fn view(&self, on: &Callback<Msg>) -> Html {
@@ -171,8 +148,8 @@ impl LearnDialog {
                     </div>
                     { close_button(on, Msg::Dialog(None)) }
                 </header>
-                if self.link_truncated {
-                    <p role="alert"><strong>{ lessons::LINK_IS_CUT }</strong></p>
+                if let Some(problem) = self.link_problem {
+                    <p role="alert"><strong>{ problem }</strong></p>
                 }
                 { match self.tab {
                     LearnTab::Lessons => self.view_course(on),
@@ -183,7 +160,7 @@ impl LearnDialog {
                     <details class="learn-along">
                         <summary>{ lessons::TAKE_ALONG }</summary>
                         <p>{ lessons::TAKE_ALONG_ABOUT }</p>
-                        <CopyField label={lessons::TAKE_ALONG} text={self.progress_link()} rows=2 copy={text::COPY_LINK}
+                        <CopyField label={lessons::TAKE_ALONG} text={progress_link::create(&self.status)} rows=2 copy={text::COPY_LINK}
                             copied={text::LINK_IS_COPIED} />
                     </details>
                 }

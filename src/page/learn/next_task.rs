@@ -58,20 +58,25 @@ pub fn record_finished(finished: FinishedTask) {
     }
 }
 
-/// Stores the answer to an exam question.
-pub fn record_answer(question: &Question, answer: &Answer) {
+/// Makes `step`, in which the learner has done something, the position in the course, unless it is finished.
+pub fn record_work(step: Step) {
+    if !stored_status().is_finished(step) {
+        move_to(step);
+    }
+}
+
+/// Stores the answer to an exam question of a series with this `filter`.
+pub fn record_answer(question: &Question, answer: &Answer, filter: QuestionFilter) {
+    Step::of_questions(filter).into_iter().for_each(record_work);
     update_status(|status| status.answer(question, answer));
 }
 
 /// Changes the learner's stored status in the course.
 pub fn update_status(change: impl FnOnce(&mut CourseStatus)) {
     let mut status = stored_status();
-    let before = status.progress.clone();
     change(&mut status);
-    progress_storage::update_learner(|learner| *learner = status.learner);
-    if status.progress != before {
-        progress_storage::update_progress(|progress| *progress = status.progress);
-    }
+    progress_storage::save_learner(&status.learner);
+    progress_storage::update_progress(|progress| *progress = status.progress);
 }
 
 /// Stores that a series of questions is finished, and its score if they are a chapter's.

@@ -68,10 +68,10 @@ async fn request(options: &Options) -> Result<OpenRequest, Problems> {
 async fn request_for(launch: Launch, run: Option<RunId>, options: &Options) -> OpenRequest {
     let fate = run.as_ref().and_then(|run| launch.fate_of(&Browser, run, options, url::history().is_some()));
     let mut request = OpenRequest::from(launch.beside_branches(&Browser));
-    let RunSource::New(setup) = request.source.clone() else { return request };
     if fate == Some(StoredRun::Keep) {
         request.options.keep_replaced = KeepReplaced::Always;
     }
+    let RunSource::New(setup) = request.source.clone() else { return request };
     request.source = match (fate.zip(run), has_single_run(options)) {
         (Some((StoredRun::Leave | StoredRun::Keep, _)), true) => RunSource::New(setup),
         (Some((StoredRun::Reopen, run)), false) => RunSource::Saved(run),

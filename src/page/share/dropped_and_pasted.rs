@@ -5,7 +5,7 @@ use super::import::saved_run;
 use super::teaching_files::{self, TeachingFile};
 use crate::page::common::browser::{self, ImportSource, Opened, import};
 use crate::page::common::dom::key_press::{is_field, target};
-use crate::page::common::dom::url::run_fragment;
+use crate::page::common::dom::url::{progress_fragment, run_fragment};
 use crate::page::common::message::exits::accepts_files;
 use crate::page::common::message::imports::{AttachResult, ImportMsg, ParsedFile, TraceMsg, TraceViewer};
 use crate::page::common::message::open_request::{
@@ -13,7 +13,7 @@ use crate::page::common::message::open_request::{
 };
 use crate::page::common::message::take_once::TakeOnce;
 use crate::page::common::message::tools::GradesMsg;
-use crate::page::common::message::{Msg, ScriptProblem};
+use crate::page::common::message::{Dialog, Msg, ScriptProblem};
 use crate::page::embedding::host::report_url_error;
 use crate::page::learn::dropped_lesson;
 use crate::page::traces::browser_history::HistoryEntry;
@@ -97,6 +97,8 @@ impl Inbox {
                 if run_fragment().is_some() {
                     self.begin_import();
                     self.on.emit(OpenRequest::new(RunSource::Link).into());
+                } else if progress_fragment().is_some() {
+                    self.on.emit(Msg::Dialog(Some(Dialog::Learn)));
                 }
                 return false;
             }

@@ -1,36 +1,29 @@
-//! The *New run* dialog with its list of saved runs, and the cleanup of runs that need not be kept.
+//! The list of saved runs in the *New run* dialog.
 
+use super::run_cleanup::is_disposable;
 use crate::page::common::browser::task_runs::Browser;
 use crate::page::common::browser::{self, WebStorage, run_header};
-use crate::page::common::message::Msg;
-use crate::page::common::message::open_request::{OpenRequest, RunSource};
-use crate::page::common::widgets::buttons::Button;
-use crate::page::common::widgets::memoized_component::{Part, on_enter, on_event};
+use crate::page::common::message::{Msg, SavedRunsStatus};
+use crate::page::common::widgets::memoized_component::{Part, on_click, on_event};
 use crate::page::learn::task_resumption;
-use raftglass_embed::{MAX_SEED, MAX_SERVERS};
-use raftglass_run::{Header, RunId, StoredRun, has_branches, run_names};
-use raftglass_sim::Setup;
+use raftglass_run::{Header, RunId, StoredRun, has_branches};
 use raftglass_text as text;
+use raftglass_view::learn::own_work::has_own_work;
 use raftglass_view::learn::platform::RunNotes as _;
 use raftglass_view::learn::task::TaskNote;
+use raftglass_view::share::run_name::run_name;
 use std::cmp::Ordering;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
-use wasm_bindgen_futures::spawn_local;
-use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
-use yew::{AttrValue, Callback, Event, Html, InputEvent, MouseEvent, NodeRef, TargetCast as _, html};
-
-/// Maximum number of task runs that are kept besides the open run, for *Back* and for the list of saved runs.
-const MAX_TASK_RUNS: usize = 20;
-/// Maximum total size of those runs, in characters: 5 % of the storage that browsers grant.
-const MAX_TASK_CHARACTERS: usize = 250_000;
+use web_sys::{Element, HtmlInputElement};
+use yew::{AttrValue, Callback, Event, Html, MouseEvent, TargetCast as _, html};
 
 /// A row in the list of saved runs.
 #[derive(Clone, PartialEq)]
 pub struct SavedRun {
     id: RunId,
     name: AttrValue,
-    /// The run's length, its size, whether it has branches, and the time when it was last open.
+    /// The run's length, its size, its answers, whether it has branches, and the time when it was last open.
     details: AttrValue,
     open: bool,
 }
@@ -59,15 +52,14 @@ fn describe(
     open: Option<&RunId>,
 ) -> SavedRun {
     let (name, mut details) = match header {
-        Some(header) => (
-            Browser
-                .task_of(&run.id)
-                .and_then(|task| task.title())
-                .unwrap_or_else(|| text::run_name(header.setup.seed, header.setup.servers.into())),
-            text::stored_run(header.place.at, run.characters),
-        ),
+        Some(header) => {
+            (run_name(&Browser, &run.id, &header.setup), text::stored_run(header.place.at, run.characters))
+        }
         None => (run.id.to_string(), text::unreadable_run(run.characters)),
     };
+    if let Some(answers @ 1..) = Browser.task_of(&run.id).map(|task| task.answers()) {
+        details = text::run_with_answers(&details, answers);
+    }
     if has_branches(storage, &run.id) {
         details = text::run_with_branches(&details);
     }
@@ -77,182 +69,94 @@ fn describe(
     SavedRun { name: name.into(), details: details.into(), open: Some(&run.id) == open, id: run.id }
 }
 
-/// Returns whether a run belongs in the list. Of the task runs without branches, only lessons and
-/// challenges do.
+/// Returns whether a run belongs in the list. Every run that the cleanup keeps for good does, and so do
+/// the recent lessons and challenges.
 fn is_listed(storage: &WebStorage, run: &RunId, header: Option<&Header>) -> bool {
     if has_branches(storage, run) {
         return true;
     }
     if run.is_of_task() {
         let task = Browser.task_of(run);
-        return matches!(task, Some(TaskNote::Lesson(_) | TaskNote::OwnLesson(..) | TaskNote::Challenge(_)));
+        return matches!(task, Some(TaskNote::Lesson(_) | TaskNote::OwnLesson(..) | TaskNote::Challenge(_)))
+            || has_own_work(&Browser, run);
     }
     !is_disposable(run, header, true)
 }
 
-/// Returns whether a run without branches can be deleted without asking: an exam question of an earlier release,
-/// or, if `untouched` is set, a cluster without any actions. A run without a last-used time is kept: it was
-/// stored by an earlier version, or is a shared run that the user has saved.
-fn is_disposable(run: &RunId, header: Option<&Header>, untouched: bool) -> bool {
-    let is_untouched =
-        |header: &Header| header.actions == 0 && header.incarnations.iter().all(|starts| *starts == 1);
-    let untouched =
-        || untouched && run.is_generated() && !run.is_of_script() && header.is_some_and(is_untouched);
-    let is_question = || matches!(Browser.open_task(run), Some(TaskNote::Questions(..)));
-    !run.is_of_task() && browser::last_used(run).is_some() && (is_question() || untouched())
-}
-
-/// Returns the task runs that exceed the limits, which keep the most recently used ones. Runs with branches
-/// do not count.
-fn surplus_task_runs(storage: &WebStorage, open: &RunId) -> Vec<RunId> {
-    let mut runs = browser::runs();
-    runs.retain(|run| run.id.is_of_task() && run.id != *open && !has_branches(storage, &run.id));
-    let (mut kept, mut characters) = (0, 0);
-    let used = |run: &StoredRun| browser::last_used(&run.id).unwrap_or_default();
-    let mut runs: Vec<(f64, StoredRun)> = runs.into_iter().map(|run| (used(&run), run)).collect();
-    let mut surplus = Vec::new();
-    while let Some(newest) = (0..runs.len()).max_by(|one, other| runs[*one].0.total_cmp(&runs[*other].0)) {
-        let (_, run) = runs.swap_remove(newest);
-        // The open task may return to the one before it, such as a solution to the attempt.
-        let is_needed = kept == 0 && open.is_of_task();
-        if is_needed || kept < MAX_TASK_RUNS && characters + run.characters <= MAX_TASK_CHARACTERS {
-            (kept, characters) = (kept + 1, characters + run.characters);
-        } else {
-            surplus.push(run.id);
-        }
-    }
-    surplus
-}
-
-/// Deletes the oldest task runs and the saved runs without any actions, unless they are open or have
-/// branches.
-pub fn delete_disposable(open: &RunId) {
-    let Ok(storage) = WebStorage::local() else { return };
-    // The end of a script links back to the previous run, so keep untouched runs then.
-    let untouched = !open.is_of_script();
-    let mut runs = run_names(&storage);
-    let surplus =
-        if runs.iter().any(RunId::is_of_task) { surplus_task_runs(&storage, open) } else { Vec::new() };
-    runs.retain(|run| run != open && !has_branches(&storage, run));
-    runs.retain(|run| is_disposable(run, run_header(&storage, run).as_ref(), untouched));
-    for run in runs.into_iter().chain(surplus) {
-        spawn_local(browser::discard_run(run));
-    }
-}
-
-/// The dialog that starts a new run or opens a saved one. It renders again only when these values change,
-/// since rendering resets its fields.
 #[derive(PartialEq)]
-pub struct NewRunDialog {
-    /// The number of servers that the dialog suggests for a new run.
-    pub servers: u8,
-    /// The seed that the dialog suggests for a new run.
-    pub seed: u64,
-    pub saved_runs: Rc<[SavedRun]>,
-    /// The `select` for the number of servers, and the `input` for the seed.
-    pub fields: (NodeRef, NodeRef),
+pub struct SavedRunList {
+    pub runs: Rc<[SavedRun]>,
+    pub status: SavedRunsStatus,
     pub on: Callback<Msg>,
 }
 
-impl Part for NewRunDialog {
+impl Part for SavedRunList {
     fn view(&self) -> Html {
-        let NewRunDialog { servers, seed, saved_runs, fields: (servers_field, seed_field), on } = self;
-        let [pre_vote, check_quorum, local_reads] = <[NodeRef; 3]>::default();
-        let on_start = start_callback(
-            [servers_field, seed_field, &pre_vote, &check_quorum, &local_reads].map(NodeRef::clone),
-            on,
-        );
+        let SavedRunList { runs, status, on } = self;
+        let problem = match status {
+            SavedRunsStatus::NotDeleted => Some(text::NOT_DELETED),
+            SavedRunsStatus::NotFound => Some(text::RUN_WAS_DELETED),
+            SavedRunsStatus::Idle | SavedRunsStatus::Confirming => None,
+        };
+        if runs.is_empty() && problem.is_none() {
+            return Html::default();
+        }
+        let only_open = runs.iter().all(|run| run.open);
         html! {
-            <>
-                <div class="new-run">
-                    <h2 id="dialog-title">{ text::NEW_RUN }</h2>
-                    <p>{ text::NEW_RUN_ABOUT }</p>
-                    <label class="field">
-                        <span>{ text::SERVERS }</span>
-                        <select ref={servers_field}>
-                            { for (1..=MAX_SERVERS).map(|number| html! {
-                                <option value={number.to_string()} selected={number == *servers}>{ number.to_string() }</option>
-                            }) }
-                        </select>
-                    </label>
-                    <label class="field">
-                        <span>{ text::SEED }</span>
-                        <input ref={seed_field} type="text" inputmode="numeric" pattern="[0-9]{1,16}" required=true
-                            value={seed.to_string()} title={text::fits_seed(MAX_SEED)} onkeydown={on_enter(&on_start)}
-                            oninput={Callback::from(validate_seed)} />
-                    </label>
-                    <div>
-                        <label class="check"><input ref={pre_vote} type="checkbox" />{ text::PRE_VOTE }</label>
-                        <label class="check"><input ref={check_quorum} type="checkbox" />{ text::CHECK_QUORUM }</label>
-                        <label class="check"><input ref={local_reads} type="checkbox" />{ text::LOCAL_READS }</label>
-                    </div>
-                    <footer>
-                        { Button::new(text::CANCEL, Msg::Dialog(None)).view(on) }
-                        <button type="button" class="main" onclick={on_start.reform(|_: MouseEvent| ())}>{ text::BEGIN }</button>
-                    </footer>
-                </div>
-                if !saved_runs.is_empty() {
-                    { saved_list(saved_runs, on) }
+            <section class="saved">
+                <h3>{ text::SAVED_RUNS }</h3>
+                if let Some(problem) = problem {
+                    <p role="alert"><strong>{ problem }</strong></p>
+                } else {
+                    <p class="hint">{ if only_open { text::OPEN_RUN_NOT_DELETABLE } else { text::SAVED_RUNS_ABOUT } }</p>
                 }
-            </>
+                <ul class="runs">{ for runs.iter().map(|run| saved_run_row(run, on)) }</ul>
+                { self.footer() }
+            </section>
         }
     }
 }
 
-/// Marks a seed above the maximum as invalid. The field's pattern limits only the number of digits.
-fn validate_seed(event: InputEvent) {
-    let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
-    let is_too_large = field.value().parse().is_ok_and(|seed: u64| seed > MAX_SEED);
-    field.set_custom_validity(&if is_too_large { text::fits_seed(MAX_SEED) } else { String::new() });
-}
-
-/// Returns the callback that validates the fields and starts a new run.
-fn start_callback(
-    [servers_field, seed_field, pre_vote, check_quorum, local_reads]: [NodeRef; 5],
-    on: &Callback<Msg>,
-) -> Callback<()> {
-    let on = on.clone();
-    let is_checked = |field: &NodeRef| field.cast::<HtmlInputElement>().is_some_and(|input| input.checked());
-    Callback::from(move |()| {
-        let servers = servers_field.cast::<HtmlSelectElement>().and_then(|list| list.value().parse().ok());
-        let seed_field = seed_field.cast::<HtmlInputElement>().filter(HtmlInputElement::report_validity);
-        let seed = seed_field.and_then(|field| field.value().parse().ok());
-        if let (Some(servers), Some(seed)) = (servers, seed.filter(|seed| *seed <= MAX_SEED)) {
-            let mut setup = Setup::new(seed, servers);
-            setup.options.pre_vote = is_checked(&pre_vote);
-            setup.options.check_quorum = is_checked(&check_quorum);
-            setup.clients.local_reads = is_checked(&local_reads);
-            on.emit(OpenRequest::new(RunSource::New(Rc::new(setup))).into());
-        }
-    })
-}
-
-fn saved_list(saved_runs: &[SavedRun], on: &Callback<Msg>) -> Html {
-    let several = saved_runs.iter().filter(|run| !run.open).count() > 1;
-    let only_open = saved_runs.iter().all(|run| run.open);
-    html! {
-        <section class="saved">
-            <h3>{ text::SAVED_RUNS }</h3>
-            <p class="hint">{ if only_open { text::OPEN_RUN_NOT_DELETABLE } else { text::SAVED_RUNS_ABOUT } }</p>
-            <ul class="runs">{ for saved_runs.iter().map(|run| saved_run_row(run, on)) }</ul>
+impl SavedRunList {
+    /// Renders the controls for deleting. *Cancel* takes the place and the focus of *Delete selected*, and *Delete*
+    /// is at the other end, so that a double click deletes nothing.
+    fn footer(&self) -> Html {
+        let SavedRunList { runs, status, on } = self;
+        let is_confirming = *status == SavedRunsStatus::Confirming;
+        let several = runs.iter().filter(|run| !run.open).count() > 1;
+        let (label, next) = if is_confirming {
+            (text::CANCEL, SavedRunsStatus::Idle)
+        } else {
+            (text::DELETE_SELECTED, SavedRunsStatus::Confirming)
+        };
+        html! {
             // The key resets *Select all* after a deletion.
-            <footer key={saved_runs.len()}>
+            <footer key={runs.len()} class={is_confirming.then_some("confirming")}>
                 if several {
                     <label class="check">
                         <input type="checkbox" onchange={Callback::from(select_all)} />{ text::SELECT_ALL }
                     </label>
                 }
-                <button type="button" onclick={on_event(on, delete_selected)}>{ text::DELETE_SELECTED }</button>
+                if is_confirming {
+                    <button type="button" onclick={on_event(on, delete_selected)}>{ text::timeline::DELETE }</button>
+                    <strong role="alert">{ text::CONFIRM_DELETION }</strong>
+                }
+                <button type="button" onclick={on_click(on, Msg::SavedRuns(next))}>{ label }</button>
             </footer>
-        </section>
+        }
     }
 }
 
 fn saved_run_row(run: &SavedRun, on: &Callback<Msg>) -> Html {
-    let open = Button {
-        name: text::run_button(text::OPEN, &run.name).into(),
-        ..Button::new(text::OPEN, task_resumption::open_saved(&run.id).into())
-    };
+    let id = run.id.clone();
+    // Another tab may have changed or deleted the run since the list was read.
+    let open = on.reform(move |_: MouseEvent| {
+        if browser::run_exists(&id) {
+            task_resumption::open_saved(&id).into()
+        } else {
+            Msg::SavedRuns(SavedRunsStatus::NotFound)
+        }
+    });
     html! {
         <li key={run.id.to_string()}>
             <label>
@@ -262,7 +166,7 @@ fn saved_run_row(run: &SavedRun, on: &Callback<Msg>) -> Html {
             if run.open {
                 <span class="hint">{ text::IS_OPEN }</span>
             } else {
-                { open.view(on) }
+                <button type="button" aria-label={text::run_button(text::OPEN, &run.name)} onclick={open}>{ text::OPEN }</button>
             }
         </li>
     }

@@ -6,11 +6,12 @@ use super::worker_pool::{WorkerId, WorkerPool};
 use super::{result_storage, results};
 use crate::page::common::dom::key_press::{KeyPress, is_in};
 use crate::page::common::dom::{site_file, style_sheet};
-use crate::page::learn::progress_storage;
+use crate::page::learn::{next_task, progress_storage};
 use crate::page::traces::reader::parse_and_judge;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use raftglass_text::{Label, Language, write_raft::results as text};
 use raftglass_trace::{File, Judgement, Trace};
+use raftglass_view::learn::course::Step;
 use raftglass_view::learn::progress::LabPart;
 use raftglass_view::write_raft::test_result::{Outcome, TestResult, fingerprint};
 use raftglass_view::write_raft::test_results::{SAFETY, TestResults, take_longest};
@@ -211,6 +212,7 @@ impl TestsPanel {
     /// fail them all in the same way.
     fn start_batch(&mut self, props: &Props, tests: Vec<usize>) {
         props.on_run.emit(());
+        next_task::record_work(Step::WriteRaft);
         self.cancel();
         self.start_workers();
         (self.batch, self.finished) = (None, None);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { violations } from "../harness/axe.mjs";
-import { branchOff, branches, renameBranch, startNewRun } from "../harness/branches.mjs";
+import { branchOff, branches, deleteSelected, renameBranch, startNewRun } from "../harness/branches.mjs";
 import { Cluster, storage } from "../harness/cluster.mjs";
 import { advance, advanceUntil } from "../harness/frames.mjs";
 import { openCluster } from "../harness/open.mjs";
@@ -137,7 +137,7 @@ for (const [where, before] of [["with Web Locks", undefined], ["without Web Lock
     await press(page, "Delete runs…");
     const dialog = page.getByRole("dialog", { name: "New run" });
     await dialog.getByRole("checkbox", { name: /seed 81/ }).check();
-    await dialog.getByRole("button", { name: "Delete selected" }).click();
+    await deleteSelected(dialog);
     await soon(async () => (await lost.count()) + (await fullBanner(page).count()), 0);
     await reload(page);
     await shows(page, "Solved with 1 action.");

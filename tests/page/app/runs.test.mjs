@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { openNewRun } from "../harness/branches.mjs";
+import { deleteSelected, openNewRun } from "../harness/branches.mjs";
 import { Cluster, storage } from "../harness/cluster.mjs";
 import { advanceUntil } from "../harness/frames.mjs";
 import { bootState, openCluster } from "../harness/open.mjs";
@@ -135,7 +135,7 @@ test("old runs are listed by what they are and deleted together, the open one is
   assert.match(await listed.first().innerText(), /last used .*\d:\d\d/);
   await soon(async () => (await runs(page)).length, 4);
   await dialog.getByRole("checkbox", { name: "Select all" }).check();
-  await dialog.getByRole("button", { name: "Delete selected" }).click();
+  await deleteSelected(dialog);
   await soon(() => listed.locator("b").allInnerTexts(), ["3 servers, seed 93"]);
   assert.equal((await runs(page)).length, 2);
 });

@@ -84,6 +84,15 @@ export async function openNewRun(page) {
 }
 
 /**
+ * Deletes the runs that are ticked in the *New run* dialog, and confirms that.
+ * @param {import("playwright-core").Locator} dialog
+ */
+export async function deleteSelected(dialog) {
+  await dialog.getByRole("button", { name: "Delete selected" }).click();
+  await dialog.getByRole("button", { name: "Delete", exact: true }).click();
+}
+
+/**
  * Starts a new run with this seed, and pauses it.
  * @param {Page} page
  * @param {number} seed

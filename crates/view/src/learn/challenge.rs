@@ -181,6 +181,9 @@ impl ChallengeTask {
         let progress = (self.view.judgement.actions, self.view.judgement.reached);
         if !run.has_restarted() && self.progress.replace(progress).is_some_and(|before| before != progress) {
             run.remember_attempt();
+            if let Some(card) = self.view.loaded.card.filter(|_| self.view.judgement.actions > 0) {
+                run.platform.update_progress(|progress| progress.work_on_challenge(card));
+            }
         }
     }
 

@@ -78,7 +78,9 @@ pub struct Learning {
     /// Whether `start` is stored with the run.
     is_start_saved: bool,
     /// The last stored number of the script's own actions.
-    saved_action_count: usize,
+    saved_action_count: Option<usize>,
+    /// The number of actions that have restored the cluster after the task. They are not the user's.
+    recovery_actions: usize,
 }
 
 /// The state of an open task. A lesson's state is all in the [`Player`].
@@ -311,7 +313,7 @@ impl Learning {
         } else if !run.session.is_past() && std::mem::take(&mut self.needs_recovery) {
             for action in run.session.world().recovery() {
                 // Ignore failures: a server with an unreadable disk cannot restart.
-                let _ = run.session.act(action);
+                self.recovery_actions += usize::from(run.session.act(action).is_ok());
             }
         }
     }

@@ -31,6 +31,12 @@ impl Bookmark {
         Bookmark { lesson, step, answers: Vec::new() }
     }
 
+    /// Returns whether the reader has gone past the first step, or has answered a question.
+    #[must_use]
+    pub fn is_started(&self) -> bool {
+        self.step > 1 || count_answers(&self.answers) > 0
+    }
+
     /// Parses a bookmark such as `figure-8@4-2-0-1`: the lesson's name, the step's stored number (4), and the
     /// answers so far. Returns `None` if it is malformed or the lesson is unknown.
     #[must_use]
@@ -49,6 +55,12 @@ impl fmt::Display for Bookmark {
         let stored = stored_numbers(self.lesson).get(self.step).copied().unwrap_or(self.step);
         write!(f, "{}@{}", self.lesson.name, numbers(stored, &self.answers))
     }
+}
+
+/// Returns the number of answered questions among `answers`, which are numbered as in a [`Bookmark`].
+#[must_use]
+pub fn count_answers(answers: &[usize]) -> usize {
+    answers.iter().filter(|answer| **answer > 0).count()
 }
 
 /// Joins a lesson step and the answers given so far with hyphens: step 4 with the answers 2, 0 and 1 is

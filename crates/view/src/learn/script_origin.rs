@@ -2,6 +2,7 @@
 
 use super::platform::Platform;
 use raftglass_embed::ScriptSource;
+use raftglass_run::student_result::name_of_file;
 use raftglass_run::{RunId, Saved, script_hash};
 use raftglass_script::script::Script;
 use raftglass_sim::Action;
@@ -64,16 +65,29 @@ pub fn was_edited(platform: &impl Platform, run: &RunId) -> bool {
         && fetched_url(platform).is_some_and(|url| platform.note(run, SCRIPT_URL_KEY) == Some(url))
 }
 
-/// Stores that the first `count` actions of a run are its script's, if its origin is stored.
+/// Stores that the first `count` actions of a run are its script's, if its origin or a task is stored.
 pub fn save_action_count(platform: &impl Platform, run: &RunId, count: usize) {
-    if platform.note(run, SCRIPT_HASH_KEY).is_some() {
+    if platform.note(run, SCRIPT_HASH_KEY).is_some()
+        || run.is_of_task()
+        || platform.stored_task(run).is_some()
+    {
         platform.set_note(run, SCRIPT_ACTIONS_KEY, &count.to_string());
     }
 }
 
+/// Returns the number that [`save_action_count`] has stored.
+pub fn action_count(platform: &impl Platform, run: &RunId) -> Option<usize> {
+    platform.note(run, SCRIPT_ACTIONS_KEY)?.parse().ok()
+}
+
+/// Returns the name of the file that a run's script came from, without its extension.
+pub fn file_name(platform: &impl Platform, run: &RunId) -> Option<String> {
+    name_of_file(&platform.note(run, SCRIPT_URL_KEY)?).map(str::to_owned)
+}
+
 /// Returns whether a stored run may have an action of the user. The restarts of reloads do not count.
 pub fn has_user_actions(platform: &impl Platform, run: &RunId) -> bool {
-    let scripted = platform.note(run, SCRIPT_ACTIONS_KEY).and_then(|count| count.parse().ok()).unwrap_or(0);
+    let scripted = action_count(platform, run).unwrap_or(0);
     let saved = platform.storage_of(run).and_then(|storage| Saved::read(&storage, run).ok()?);
     saved.is_none_or(|saved| {
         saved.actions.iter().skip(scripted).any(|placed| placed.action != Action::ReloadAll)

@@ -1,9 +1,10 @@
 //! The kinds of task, and the note that is saved with a task's run so that the task can be resumed.
 
-use crate::learn::lesson_bookmark::{self, Bookmark};
+use crate::learn::course::{CHAPTERS, Step};
+use crate::learn::lesson_bookmark::{self, Bookmark, count_answers};
 use raftglass_practice::Series;
-use raftglass_text::learn;
 use raftglass_text::learn::challenges::ChallengeCard;
+use raftglass_text::learn::{self, practice_ui};
 use std::fmt;
 
 /// The kind of the open task.
@@ -76,13 +77,36 @@ impl TaskNote {
         }
     }
 
-    /// Returns the run's title for the list of saved runs, if the task is a built-in lesson or challenge.
+    /// Returns the number of questions that the user has answered.
     #[must_use]
-    pub fn title(&self) -> Option<String> {
+    pub fn answers(&self) -> usize {
         match self {
-            TaskNote::Lesson(mark) => Some(learn::lesson_title(&mark.lesson.title)),
-            TaskNote::Challenge(Some(card)) => Some(learn::challenge_title(&card.title)),
-            _ => None,
+            TaskNote::Lesson(Bookmark { answers, .. }) | TaskNote::OwnLesson(_, answers) => {
+                count_answers(answers)
+            }
+            TaskNote::Questions(series, _) => series.answered(),
+            _ => 0,
+        }
+    }
+
+    /// Returns the run's title for the list of saved runs. A custom lesson or challenge is called `custom_name`.
+    #[must_use]
+    pub fn title(&self, custom_name: &str) -> String {
+        match self {
+            TaskNote::Lesson(mark) => learn::lesson_title(&mark.lesson.title),
+            TaskNote::OwnLesson(..) => learn::lesson_title(custom_name),
+            TaskNote::Challenge(card) | TaskNote::Solution(card, _) => {
+                learn::challenge_title(card.map_or(custom_name, |card| card.title.as_str()))
+            }
+            TaskNote::Questions(series, length) => {
+                let chapter =
+                    CHAPTERS.iter().find(|chapter| chapter.quiz_begun_in(series, *length).is_some());
+                chapter.map_or_else(
+                    || practice_ui::TITLE.to_string(),
+                    |chapter| Step::Questions(chapter).title(),
+                )
+            }
+            TaskNote::Rules | TaskNote::RulesRun => Step::Rules.title(),
         }
     }
 }

@@ -1,15 +1,16 @@
 //! Decides how the script in the page's URL opens: on a visit, after a reload, and after *Back* or *Forward*.
 //!
 //! A task resumes at its position. Any other stored run is reopened, unless its script has changed. In that case
-//! the new run takes its place, and it is kept only if the user has acted in it.
+//! the new run takes its place, and it is kept only if the user has answered or acted in it.
 
 use super::learning::SuspendedAttempt;
 use super::lesson_bookmark::Bookmark;
 use super::mode::{Origin, Resume, has_single_run};
+use super::own_work::has_own_work;
 use super::platform::Platform;
 use super::resumption::StoredTask;
 use super::score::Score;
-pub use super::script_origin::is_outdated;
+pub use super::script_origin::{file_name, is_outdated};
 use super::script_origin::{has_user_actions, was_edited};
 use super::script_start::{Launch, LoadedChallenge, Placement, ScriptStart, Task};
 use super::task::TaskNote;
@@ -140,7 +141,7 @@ pub enum StoredRun {
     Reopen,
     /// The script starts in a new run. On a page with a single run, that replaces the stored one.
     Leave,
-    /// The script has changed. The run has the user's actions, and is kept.
+    /// The script starts in a new run. The stored one has the user's answers or actions, and is kept.
     Keep,
     /// The script has changed, and the run is deleted unless it has branches.
     Discard,
@@ -156,6 +157,12 @@ impl Launch {
         options: &Options,
         owns_url: bool,
     ) -> Option<StoredRun> {
+        // An attempt at a challenge that was closed starts again, where any other task is replayed.
+        let restarts_challenge = matches!(self.run, Placement::Replace(_))
+            && matches!(platform.task_of(run), Some(TaskNote::Challenge(_)));
+        if restarts_challenge && has_own_work(platform, run) {
+            return Some(StoredRun::Keep);
+        }
         if self.run != Placement::New {
             return None;
         }
@@ -173,10 +180,14 @@ impl Launch {
             if !owns_url && open_task.is_some() && !options.hide.has(Part::Exits) {
                 return Some(StoredRun::Reopen);
             }
+            if resume == Resume::Always && platform.task_of(run).is_some() && has_own_work(platform, run) {
+                return Some(StoredRun::Keep);
+            }
         } else if was_edited(platform, run) {
             // Any reload replays a lesson, and keeps only the actions in its branches.
             let is_replayed = matches!(open_task, Some(TaskNote::OwnLesson(..)));
-            let is_kept = !is_replayed && has_user_actions(platform, run);
+            let has_answers = platform.task_of(run).is_some_and(|task| task.answers() > 0);
+            let is_kept = has_answers || !is_replayed && has_user_actions(platform, run);
             return Some(if is_kept { StoredRun::Keep } else { StoredRun::Discard });
         }
         // The tab may also show a run of another script, which the user has opened from the list.

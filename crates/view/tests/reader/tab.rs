@@ -54,7 +54,7 @@ pub struct Browser {
     pub storage: LocalStorage,
     pub options: Options,
     visit: Rc<Visit>,
-    progress: RefCell<progress::Progress>,
+    pub progress: RefCell<progress::Progress>,
     clock_ms: Cell<f64>,
     pub reduces_motion: bool,
 }
@@ -210,7 +210,7 @@ impl Tab {
         self.launch(self.learning.reset_start().unwrap_or_else(empty).into());
     }
 
-    fn launch(&mut self, Launch { start, run }: Launch) {
+    pub fn launch(&mut self, Launch { start, run }: Launch) {
         let id = match &run {
             _ if self.browser.options.embed => self.browser.options.id.clone(),
             Placement::New => Some(RunId::of_task(self.runs_opened << 16)),

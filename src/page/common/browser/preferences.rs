@@ -35,6 +35,11 @@ pub fn preference(name: &str) -> Option<Arc<str>> {
     UNSAVED.with_borrow(|all| all.iter().find(applies).map(|unsaved| unsaved.value.clone())).or(stored)
 }
 
+/// Returns `false` if a preference has a value that the storage has rejected.
+pub fn is_preference_saved(name: &str) -> bool {
+    preference(name) == stored(name)
+}
+
 /// Stores a setting, or reports that it was not saved.
 pub fn set_preference(name: &str, value: &str) {
     store(name, value.into(), text::SETTINGS_NOT_SAVED);

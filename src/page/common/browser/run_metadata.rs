@@ -4,7 +4,7 @@ use super::web_storage::{Area, WebStorage};
 use super::{failed_writes, wait};
 use js_sys::{Date, Object, Reflect};
 use raftglass_node::store::Storage as _;
-use raftglass_run::{Header, RunId};
+use raftglass_run::{Header, RunId, run_names};
 use raftglass_text as text;
 use wasm_bindgen::JsValue;
 
@@ -24,6 +24,11 @@ pub fn run_note(run: &RunId, key: &str) -> Option<String> {
 /// Returns whether a run with this ID is saved in this browser.
 pub fn is_stored(run: &RunId) -> bool {
     storage_of(run).is_some()
+}
+
+/// Like [`is_stored`], but also true for a run that has lost its header.
+pub fn run_exists(run: &RunId) -> bool {
+    is_stored(run) || WebStorage::local().is_ok_and(|storage| run_names(&storage).contains(run))
 }
 
 /// Returns the storage that holds a run.

@@ -35,6 +35,16 @@ pub fn run_fragment() -> Option<String> {
     window()?.location().hash().ok().filter(|fragment| names_run(fragment))
 }
 
+/// Returns the URL's fragment if it begins like a link with a learner's progress. The `=` may be encoded.
+pub fn progress_fragment() -> Option<String> {
+    window()?.location().hash().ok().filter(|fragment| fragment.starts_with("#learned"))
+}
+
+/// Returns whether the page is a figure: it is embedded, or in any other iframe.
+pub fn is_figure() -> bool {
+    options().embed || window().is_some_and(|window| window.parent().ok().flatten() != Some(window))
+}
+
 /// Returns the parameter `script` that the element has left out of the URL, because web servers would reject it.
 fn long_script() -> Option<String> {
     let script = String::from(js_sys::encode_uri_component(&host_settings::get("script")?));

@@ -167,7 +167,7 @@ impl QuestionTask {
 
     fn submit(&mut self, answer: Answer, run: &RunState) {
         let PosedQuestion { question, length, traced, filter, .. } = &*self.view.posed;
-        record_answer(question, &answer);
+        record_answer(question, &answer, *filter);
         self.series.answer(question, answer.clone());
         // A question about a trace cannot be generated again from its name.
         if let Some(id) = run.session.run().filter(|_| traced.is_empty()) {

@@ -12,7 +12,7 @@ use crate::page::common::widgets::download;
 use crate::page::common::widgets::memoized_component::part;
 use crate::page::learn::card_focus::{focus, scroll_card_to};
 use crate::page::learn::card_keys::find;
-use crate::page::learn::next_task::{FinishedTask, record_finished};
+use crate::page::learn::next_task::{FinishedTask, record_finished, record_work};
 use crate::page::panels::panel::{PanelContext, PanelState};
 use gloo_events::EventListener;
 use raftglass_script::script::{CompletionContext, Script};
@@ -20,6 +20,7 @@ use raftglass_script::search::{Breach, Goal, Search, SearchProgress};
 use raftglass_sim::{Invariant, Setup, World};
 use raftglass_text::panels::rules::{self as text, RULES};
 use raftglass_text::panels::safety::rules_off;
+use raftglass_view::learn::course::Step;
 use raftglass_view::learn::player::Player;
 use raftglass_view::learn::script_start::Task;
 use raftglass_view::panels::rules::diagnosis::Diagnosis;
@@ -156,6 +157,9 @@ impl RulesPanel {
     /// Shows and stores `figure`, and continues with the rule after the one at `index`.
     fn edit_figure(&mut self, figure: Figure, index: usize) {
         self.slot().save(&figure);
+        if self.is_exercise() {
+            record_work(Step::Rules);
+        }
         self.set_figure(figure);
         self.go_to_next_rule(index);
     }

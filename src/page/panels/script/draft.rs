@@ -1,6 +1,8 @@
-//! The script editor's draft. It lasts as long as the browser tab (`sessionStorage`), whichever run is open.
+//! The script editor's draft, whichever run is open. Each tab has its own in `sessionStorage`, and a new tab begins with
+//! the latest one, from `localStorage`.
 
 use crate::page::common::browser::{Area, WebStorage, failed_writes};
+use crate::page::common::dom::url;
 use raftglass_node::store::Storage as _;
 use raftglass_text::panels::scripts::DRAFT_NOT_SAVED;
 use std::cell::RefCell;
@@ -13,15 +15,16 @@ thread_local! {
     static PREVIOUS: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
-/// Returns the draft. The first call loads it from `sessionStorage`.
+/// Returns the draft. The first call loads it from storage.
 pub fn text() -> String {
     TEXT.with_borrow(String::clone)
 }
 
 pub fn set(text: String) {
-    let result =
-        WebStorage::open(Area::Session).and_then(|mut storage| storage.set(KEY, &text.as_str().into()));
-    failed_writes::check(result, DRAFT_NOT_SAVED);
+    for area in areas() {
+        let result = WebStorage::open(*area).and_then(|mut storage| storage.set(KEY, &text.as_str().into()));
+        failed_writes::check(result, DRAFT_NOT_SAVED);
+    }
     TEXT.set(text);
 }
 
@@ -40,5 +43,11 @@ pub fn previous() -> Option<String> {
 }
 
 fn stored() -> Option<String> {
-    Some(WebStorage::open(Area::Session).ok()?.get(KEY)?.to_string())
+    areas().iter().find_map(|area| Some(WebStorage::open(*area).ok()?.get(KEY)?.to_string()))
+}
+
+/// Returns the storages of the draft. A figure neither shows nor replaces the script that the user has written in the
+/// full page.
+fn areas() -> &'static [Area] {
+    if url::is_figure() { &[Area::Session] } else { &[Area::Session, Area::Local] }
 }

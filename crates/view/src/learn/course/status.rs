@@ -104,9 +104,7 @@ impl CourseStatus {
     /// begins at the learner's position. Skipped steps come last.
     #[must_use]
     pub fn after(&self, task: Option<Step>) -> Option<Step> {
-        // Earlier releases stored no position.
-        let position = self.progress.position().or_else(|| self.progress.started_lesson().map(Step::Lesson));
-        let start = task.and_then(Step::index).or_else(|| position?.index()).unwrap_or(0);
+        let start = task.and_then(Step::index).or_else(|| self.progress.position()?.index()).unwrap_or(0);
         let steps = steps();
         let mut order = steps.iter().skip(start).chain(&steps).copied();
         order.find(|step| Some(*step) != task && !self.is_finished(*step))

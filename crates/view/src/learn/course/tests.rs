@@ -57,12 +57,38 @@ fn only_a_chapters_own_filter_is_its_step() {
 fn continues_behind_a_step_that_was_left_out() {
     let mut status = status("first-election");
     assert_eq!(next(&status), "split-vote");
-    status.progress.read_to(Bookmark::at(lesson("split-vote"), 3), false);
+    status.progress.work_on_lesson(Bookmark::at(lesson("split-vote"), 3));
     status.progress.solve(ChallengeCard::named("stale-vote").expect("a challenge"), 4);
     assert_eq!(next(&status), "one-entry");
     // Reading a finished lesson again does not move the position.
-    status.progress.read_to(Bookmark::at(lesson("first-election"), 2), false);
+    status.progress.work_on_lesson(Bookmark::at(lesson("first-election"), 2));
     assert_eq!(next(&status), "one-entry");
+}
+
+#[test]
+fn a_challenge_outside_the_current_chapter_does_not_move_the_position() {
+    for card in CHALLENGES {
+        let (mut newcomer, mut in_last_chapter) = (status(""), status("at-heartbeat"));
+        newcomer.progress.solve(card, 3);
+        in_last_chapter.progress.solve(card, 3);
+        assert_eq!(
+            [next(&newcomer), next(&in_last_chapter)],
+            ["first-election", "heartbeat"],
+            "{}",
+            card.name
+        );
+    }
+}
+
+#[test]
+fn a_second_attempt_takes_the_place_once_it_has_an_answer() {
+    let mut progress = Progress::read("at-figure-8 figure-8@5-1-0-0");
+    let mark = |text| Bookmark::read(text).expect("a bookmark");
+    progress.work_on_lesson(mark("figure-8@2-0-0-0"));
+    progress.open_lesson(mark("figure-8@4-2-0-0"));
+    assert_eq!(progress.places_text(), "place-figure-8@5-1-0-0");
+    progress.work_on_lesson(mark("figure-8@4-2-0-0"));
+    assert_eq!(progress.places_text(), "place-figure-8@4-2-0-0");
 }
 
 #[test]
@@ -95,9 +121,9 @@ fn skipping_visits_each_unfinished_step_and_wraps_around() {
 #[test]
 fn an_optional_lesson_returns_to_the_position() {
     let mut status = status("at-one-entry");
-    status.progress.read_to(Bookmark::at(lesson("no-op"), 2), false);
+    status.progress.work_on_lesson(Bookmark::at(lesson("no-op"), 2));
     assert_eq!(next(&status), "no-op");
-    status.progress.read_to(Bookmark::at(lesson("no-op"), 6), true);
+    status.progress.read_to_end(lesson("no-op"));
     assert_eq!(next(&status), "one-entry");
     assert_eq!(status.after(Some(Step::Lesson(lesson("no-op")))), status.next());
 }

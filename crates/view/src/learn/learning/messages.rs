@@ -197,7 +197,7 @@ impl Learning {
                 player.return_with_actions(run);
                 if player.answer(*line, run.session) {
                     run.playing = !player.is_paused();
-                    run.session.run().and_then(|id| position::save_answer(run.platform, player, *line, id));
+                    position::save_answer(run.platform, player, *line, run.session.run());
                 }
             }
             _ => {}

@@ -23,7 +23,7 @@ impl Learning {
             None => {
                 self.is_start_saved = false;
                 self.saved_line = None;
-                self.saved_action_count = 0;
+                self.saved_action_count = None;
             }
         }
         let player = self.player.as_ref().filter(|player| !player.is_fast_forwarding())?;
@@ -31,7 +31,9 @@ impl Learning {
         if !player.is_paused() && !is_over || self.saved_step == Some((step, is_over)) {
             return None;
         }
-        if self.saved_step.replace((step, is_over)).is_some()
+        // The first position is the one at which the run has opened.
+        let has_moved = self.saved_step.replace((step, is_over)).is_some();
+        if has_moved
             && player.mode.look == Look::Lesson
             && player.solution_of().is_none()
             && let Some(run) = run
@@ -52,7 +54,13 @@ impl Learning {
                 if let Some(score) = player.score().filter(|_| player.is_done()) {
                     progress.record_score(mark.lesson, score.points, score.of);
                 }
-                progress.read_to(mark, player.is_done());
+                match (player.is_done(), has_moved) {
+                    // The end of an earlier attempt has opened, and a later one may be in progress.
+                    (true, false) if progress.is_done(mark.lesson) => {}
+                    (true, _) => progress.read_to_end(mark.lesson),
+                    (false, true) => progress.work_on_lesson(mark),
+                    (false, false) => progress.open_lesson(mark),
+                }
             });
         }
         position
@@ -76,12 +84,22 @@ impl Learning {
 
 /// Stores the answer on `line` as soon as it is chosen, so that a reload does not ask the question again
 /// while the run plays out whether it is right.
-pub(super) fn save_answer(platform: &impl Platform, player: &Player, line: usize, run: &RunId) -> Option<()> {
+pub(super) fn save_answer(
+    platform: &impl Platform,
+    player: &Player,
+    line: usize,
+    run: Option<&RunId>,
+) -> Option<()> {
     let lines = player.script_player.lines();
     let (question, choice) = locate_answer(lines, line);
     let mut answers = player.choices();
     *answers.get_mut(question_lines(lines).position(|line| line == question + 1)?)? = choice;
-    platform.open_task(run)?;
+    if let Some(mark) = player.bookmark() {
+        platform.update_progress(|progress| {
+            progress.work_on_lesson(Bookmark { answers: answers.clone(), ..mark })
+        });
+    }
+    let run = run.filter(|run| platform.open_task(run).is_some())?;
     platform.save_task(run, &task_note(player, player.step().0, answers)?);
     Some(())
 }

@@ -170,8 +170,9 @@ impl Learning {
                 platform.close_task(run);
             }
         }
-        if let Some(count) = self.player.as_ref().and_then(Player::own_action_count)
-            && mem::replace(&mut self.saved_action_count, count) != count
+        let scripted = self.player.as_ref().and_then(Player::own_action_count);
+        if let Some(count) = scripted.map(|count| count + self.recovery_actions)
+            && self.saved_action_count.replace(count) != Some(count)
         {
             script_origin::save_action_count(platform, run, count);
         }

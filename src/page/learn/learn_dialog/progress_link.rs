@@ -1,0 +1,32 @@
+//! Creates the link that transfers a learner's progress, and imports the one in the page's URL.
+
+use crate::page::common::dom::url;
+use crate::page::learn::{next_task, progress_storage};
+use raftglass_text::Label;
+use raftglass_text::learn::lessons;
+use raftglass_view::learn::course::CourseStatus;
+use raftglass_view::learn::progress::{ProgressLink, link_fragment};
+use web_sys::window;
+
+pub fn create(status: &CourseStatus) -> String {
+    format!("{}?learn#{}", url::page_url(), link_fragment(&status.progress, &status.learner))
+}
+
+/// Merges the link in the URL, if any, into the stored progress. The link leaves the URL only once it is saved.
+/// Returns the problem to show.
+pub fn import() -> Option<Label> {
+    let ProgressLink { progress, learner, is_cut } =
+        ProgressLink::read(url::progress_fragment()?.strip_prefix('#')?)?;
+    next_task::update_status(|stored| stored.merge(&CourseStatus { progress, learner }));
+    if !progress_storage::is_saved() {
+        return Some(lessons::LINK_NOT_SAVED);
+    }
+    remove_fragment();
+    is_cut.then_some(lessons::LINK_IS_CUT)
+}
+
+fn remove_fragment() -> Option<()> {
+    let history = window()?.history().ok()?;
+    // The state names the entry's run, which a reload returns to.
+    history.replace_state_with_url(&history.state().ok()?, "", Some(&(url::page_url() + &url::query()))).ok()
+}
