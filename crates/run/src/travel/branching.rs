@@ -3,7 +3,7 @@
 use super::{BranchSwitch, Travel, UndoStep};
 use crate::session::{Refused, Session};
 use raftglass_node::store::Storage;
-use raftglass_sim::{Action, BranchId, Outcome, Place, ReplayEnd, World};
+use raftglass_sim::{Action, BranchId, Outcome, Place, World};
 
 /// The relation of the session's world to the branch being viewed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -166,9 +166,7 @@ impl Travel {
             }
             return Some(switch);
         }
-        let mut world = self.world_at(branch, ReplayEnd::Steps { events: place.events, actions })?;
-        // The branch passed through this time, so no event lies in between.
-        world.wait_until(place.at);
+        let world = self.history.world_at_place(branch, place, actions)?;
         let before = self.active_head(&session.world);
         let switch = self.start_branch(session, branch, world, &before);
         self.clear_redo();

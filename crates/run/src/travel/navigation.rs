@@ -4,7 +4,7 @@
 use super::{BranchSwitch, Travel};
 use crate::session::Session;
 use raftglass_node::store::Storage;
-use raftglass_sim::{BranchId, Micros, Place, Placed, ReplayEnd, World};
+use raftglass_sim::{BranchId, Micros, Place, ReplayEnd, World};
 
 /// The size of a step forwards or backwards.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -65,11 +65,8 @@ impl Travel {
     /// Returns the world of `branch` just before the action with the zero-based index `number`, or `None` if
     /// there is no such action.
     pub(super) fn world_before(&self, branch: BranchId, number: usize) -> Option<World> {
-        let Placed { at, after, .. } = self.history.branch(branch)?.record().actions().get(number)?.clone();
-        let mut world = self.world_at(branch, ReplayEnd::Steps { events: after, actions: number })?;
-        // The branch passed through this time, so no event lies in between.
-        world.wait_until(at);
-        Some(world)
+        let place = self.history.branch(branch)?.record().actions().get(number)?.place();
+        self.history.world_at_place(branch, place, number)
     }
 
     /// Returns the session to the latest state of the active branch, where the run is live.

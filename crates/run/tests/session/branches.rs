@@ -270,3 +270,21 @@ fn reopened_run_has_full_history() {
     assert_eq!(digests(session.world()), head);
     assert_mirrored(&storage, "free", session.world());
 }
+
+#[test]
+fn a_moment_after_the_last_event_is_visited_and_returned_to() {
+    for start_ms in [0, 1_000] {
+        let mut session = open(&TestStorage::default());
+        let mut travel = rebuild_history(&mut session);
+        travel.pass(&mut session, Micros::from_millis(start_ms));
+        let (place, there) = (Place::of(session.world()), digests(session.world()));
+        travel.pass(&mut session, Micros(1));
+        assert_eq!(session.world().events(), place.events);
+
+        let (root, actions) = (travel.active(), session.world().record().actions().len());
+        assert!(travel.visit(&mut session, root, place) && session.is_past());
+        assert_eq!((Place::of(session.world()), digests(session.world())), (place, there));
+        travel.return_to(&mut session, root, place, actions).expect("a branch");
+        assert_eq!((Place::of(session.world()), session.is_past()), (place, false));
+    }
+}

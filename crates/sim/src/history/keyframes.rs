@@ -55,15 +55,18 @@ impl Keyframes {
 
     /// Returns the last snapshot that is not past `until`, or the first if all are.
     pub(super) fn before(&self, until: ReplayEnd) -> &World {
-        let after = self.worlds.partition_point(|world| until.is_at_or_after(world));
-        // `worlds` is never empty, and `after` is at most its length.
-        &self.worlds[after.saturating_sub(1)]
+        self.last_where(|world| until.is_at_or_after(world))
     }
 
     /// Returns the last snapshot that precedes the notification with this sequence number, or the first if
     /// none does.
     pub(super) fn before_notification(&self, number: u64) -> &World {
-        let after = self.worlds.partition_point(|world| world.notification_count() < number);
+        self.last_where(|world| world.notification_count() < number)
+    }
+
+    /// Returns the last of the leading snapshots that satisfy `is_early`, or the first if none does.
+    pub(super) fn last_where(&self, is_early: impl Fn(&World) -> bool) -> &World {
+        let after = self.worlds.partition_point(|world| is_early(world));
         // `worlds` is never empty, and `after` is at most its length.
         &self.worlds[after.saturating_sub(1)]
     }
