@@ -8,6 +8,7 @@ mod claims;
 mod detours;
 mod endings;
 mod generated;
+mod going_back;
 mod moves;
 mod places;
 mod playable;

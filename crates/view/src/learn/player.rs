@@ -11,10 +11,10 @@ mod trial;
 use super::lesson_bookmark::Bookmark;
 use super::mode::{Look, Mode, Origin};
 use super::script_start::{LoadedChallenge, ScriptStart, Task, resume_point};
+use crate::timeline::Position;
 use detour::{Departure, Relation};
-use history::StepHistory;
+use history::{Pause, StepHistory};
 use lesson::LessonState;
-use position::Position;
 use raftglass_embed::Options;
 use raftglass_node::store::Storage;
 use raftglass_run::share::performance_at;
@@ -258,6 +258,32 @@ impl Player {
         if self.is_paused() {
             self.paused_after = session.world().notification_count();
         }
-        self.history.record(self.step_view(), &self.position);
+        self.record_step();
+    }
+
+    fn record_step(&mut self) {
+        // The steps before `at` are not part of the figure, even if a frame happens to end at one.
+        if self.seeking_start {
+            return;
+        }
+        if let Some((pause, view)) = self.pause().zip(self.step_view()) {
+            self.history.record(pause, view, &self.position);
+        }
+    }
+
+    /// Returns the step at which the script waits, or `None` if it plays, has failed or was stopped.
+    pub(super) fn pause(&self) -> Option<Pause> {
+        match self.script_player.state() {
+            _ if self.stopped => None,
+            PlayerState::Speaks(_) | PlayerState::Asks { .. } | PlayerState::Prompts(_) => {
+                Some(Pause(self.script_player.line()))
+            }
+            PlayerState::Done => Some(Pause(self.script_player.lines().len())),
+            PlayerState::Going | PlayerState::Broken | PlayerState::Failed(_) => None,
+        }
+    }
+
+    pub fn has_previous_step(&self) -> bool {
+        self.history.previous(self.pause()).is_some()
     }
 }

@@ -95,10 +95,6 @@ pub enum StepContent {
 }
 
 impl StepView {
-    pub fn is_same_step(&self, other: &StepView) -> bool {
-        self.line == other.line && self.content == other.content
-    }
-
     /// Returns the text that the picture illustrates.
     pub fn text(&self) -> &str {
         match &self.content {

@@ -78,11 +78,14 @@ impl Reader {
         let step = self.step();
         let is_challenge = self.tab.learning.challenge().is_some();
         match next {
-            Move::Next if step.can_continue() => self.tab.send(TaskMsg::Continue),
+            // At a question, this is Page Down, which reveals the answer.
+            Move::Next if step.can_continue() || matches!(step.content, StepContent::Question { .. }) => {
+                self.tab.send(TaskMsg::Continue);
+            }
             Move::NextAndWait if step.can_continue() => self.next_and_wait()?,
             Move::Finish(_) if is_challenge => self.repeat_solution(),
             Move::Finish(choice) => self.read_to_end(choice)?,
-            Move::Back if step.has_previous => self.tab.send(TaskMsg::Back),
+            Move::Back if step.has_previous => super::going_back::press_back(&mut self.tab)?,
             Move::Return if step.diverged => {
                 self.tab.send(TaskMsg::ReturnToScript);
                 check(

@@ -188,7 +188,7 @@ impl Learning {
                 run.playing = true;
             }
             TaskMsg::Back => {
-                player.history.back(player.step_view().as_ref());
+                player.history.back(player.pause());
                 player.return_to_step(run);
             }
             TaskMsg::ReturnToScript => player.return_to_step(run),
@@ -208,7 +208,7 @@ impl Learning {
     /// being revisited.
     pub(super) fn history_forward(&mut self, run: &mut TaskRun<impl Platform>) -> bool {
         let Some(player) = &mut self.player else { return false };
-        let is_revisiting = player.history.forward(player.step_view().as_ref());
+        let is_revisiting = player.history.forward(player.pause());
         if is_revisiting {
             player.return_to_step(run);
         }

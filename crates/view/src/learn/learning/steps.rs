@@ -16,10 +16,9 @@ impl Learning {
     /// Returns the message that goes to the next or previous step, or `None` if there is no such step.
     pub fn step_message(&self, press: Press) -> Option<TaskMsg> {
         let player = self.player.as_ref().filter(|_| self.has_steps())?;
-        let step = self.step.as_ref();
         match press {
-            Press::Next if !player.is_over() || step?.revisited => Some(TaskMsg::Continue),
-            Press::Back if step?.has_previous => Some(TaskMsg::Back),
+            Press::Next if !player.is_over() || self.step.as_ref()?.revisited => Some(TaskMsg::Continue),
+            Press::Back if player.has_previous_step() => Some(TaskMsg::Back),
             _ => None,
         }
     }

@@ -3,10 +3,10 @@
 use super::Player;
 use super::detour::Relation;
 use super::lesson::{LessonState, answer_lines, prose, question_of, text_of};
-use super::position::Position;
 use crate::learn::mode::{End, Look};
 use crate::learn::replay;
 use crate::learn::step::{Prompt, StepContent, StepView};
+use crate::timeline::Position;
 use raftglass_script::script::{Line, PlayerState, Script, ScriptPlayer, Step};
 use raftglass_sim::World;
 use raftglass_text::learn::challenges;
@@ -14,7 +14,8 @@ use raftglass_text::learn::challenges;
 impl Player {
     /// Returns the step that belongs to the displayed `world`, or `None` if there is nothing to show.
     pub fn shown_step(&self, world: &World) -> Option<StepView> {
-        let step = self.history.view(self.step_view());
+        let step = self.history.revisited_view().or_else(|| self.step_view());
+        let step = step.map(|step| StepView { has_previous: self.has_previous_step(), ..step });
         let mut step = step.or_else(|| self.offers_return().then(StepView::default))?;
         let here = Position::of(world);
         let is_displayed = match self.history.revisited_position() {

@@ -3,11 +3,11 @@
 //! The reader's own action starts a *detour*: a branch in which the cluster runs with normal timers, while the script
 //! waits at its position. Undo or another branch also make the run *diverge* from the script, but start no detour.
 
-use super::position::Position;
 use super::{Player, trial};
 use crate::learn::mode::{Look, ReaderActions};
 use crate::learn::platform::Platform;
 use crate::learn::task_run::TaskRun;
+use crate::timeline::Position;
 use raftglass_node::store::Storage;
 use raftglass_run::Session;
 use raftglass_sim::Action;

@@ -1,13 +1,23 @@
 //! The steps of a lesson that the reader can go back to.
 
-use super::position::Position;
 use crate::learn::step::{StepContent, StepView};
+use crate::timeline::Position;
+
+/// The index of the line at which a script waits for the reader, or the number of lines at its end. It identifies
+/// a step: several steps can share a moment of the run, and a card can stay while the run plays.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct Pause(pub usize);
+
+struct Step {
+    pause: Pause,
+    view: StepView,
+    position: Position,
+}
 
 /// The lesson steps shown so far, for the card's *Back* button, which also moves the timeline back.
 #[derive(Default)]
 pub struct StepHistory {
-    /// Each step with its position in the run.
-    steps: Vec<(StepView, Position)>,
+    steps: Vec<Step>,
     /// The index of the revisited step; `None` while the script's current step is shown.
     shown: Option<usize>,
     /// Whether the timeline has chosen the revisited step, and not *Back* or *Next*.
@@ -15,35 +25,31 @@ pub struct StepHistory {
 }
 
 impl StepHistory {
-    /// Records a step at the run's current position, replacing the last one if it has the same content.
-    pub fn record(&mut self, view: Option<StepView>, position: &Position) {
-        let is_kept = |view: &StepView| {
-            !view.between_steps && (view.content.is_step() || matches!(view.content, StepContent::End(_)))
-        };
-        let Some(view) = view.filter(is_kept) else { return };
-        self.steps.pop_if(|(last, _)| last.is_same_step(&view));
-        self.steps.push((view, position.clone()));
+    /// Records the step at which the script waits, or updates it if it is the last one.
+    pub fn record(&mut self, pause: Pause, view: StepView, position: &Position) {
+        if view.content.is_step() || matches!(view.content, StepContent::End(_)) {
+            self.steps.pop_if(|last| last.pause == pause);
+            self.steps.push(Step { pause, view, position: position.clone() });
+        }
     }
 
     /// Selects the step of the displayed moment `here`, which is on the script's path.
     pub fn follow(&mut self, here: &Position, is_past: bool) {
         if self.follows_timeline || self.revisited_position() != Some(here) {
-            let latest = self.steps.iter().rposition(|(_, position)| position.leads_to(here)).unwrap_or(0);
+            let latest = self.steps.iter().rposition(|step| step.position.leads_to(here)).unwrap_or(0);
             self.follows_timeline =
-                is_past && self.steps.get(latest).is_some_and(|(view, _)| !view.content.is_final());
+                is_past && self.steps.get(latest).is_some_and(|step| !step.view.content.is_final());
             self.shown = self.follows_timeline.then_some(latest);
         }
     }
 
-    /// Returns the revisited step, or else the `live` one.
-    pub fn view(&self, live: Option<StepView>) -> Option<StepView> {
-        let has_previous = self.index(live.as_ref()) > 0;
-        let view = self.revisited().map(|(view, _)| view.clone()).or(live)?;
-        Some(StepView { has_previous, revisited: self.shown.is_some(), ..view })
+    /// Returns the card of the revisited step.
+    pub fn revisited_view(&self) -> Option<StepView> {
+        self.revisited().map(|step| StepView { revisited: true, ..step.view.clone() })
     }
 
     pub fn revisited_position(&self) -> Option<&Position> {
-        self.revisited().map(|(_, position)| position)
+        self.revisited().map(|step| &step.position)
     }
 
     /// Returns whether the reader has pressed *Back*, so that *Play* goes to the next step instead of replaying.
@@ -62,28 +68,30 @@ impl StepHistory {
         self.shown = None;
     }
 
-    fn revisited(&self) -> Option<&(StepView, Position)> {
+    fn revisited(&self) -> Option<&Step> {
         self.steps.get(self.shown?)
     }
 
-    /// Returns the index of the shown step or, between two steps, of the next one.
-    fn index(&self, live: Option<&StepView>) -> usize {
-        let last = self.steps.last().zip(live);
-        let is_last = last.is_some_and(|((last, _), live)| !live.between_steps && live.is_same_step(last));
-        self.shown.unwrap_or(self.steps.len() - usize::from(is_last))
+    /// Returns the index of the step at which the script waits or, while it plays (`None`), of the next one.
+    fn live_index(&self, live: Option<Pause>) -> usize {
+        let is_last = self.steps.last().is_some_and(|last| Some(last.pause) == live);
+        self.steps.len() - usize::from(is_last)
+    }
+
+    /// Returns the index of the step before the shown one.
+    pub fn previous(&self, live: Option<Pause>) -> Option<usize> {
+        self.shown.unwrap_or(self.live_index(live)).checked_sub(1)
     }
 
     /// Moves to the previous step, if there is one.
-    pub fn back(&mut self, live: Option<&StepView>) {
-        if let Some(previous) = self.index(live).checked_sub(1) {
-            self.shown = Some(previous);
-        }
+    pub fn back(&mut self, live: Option<Pause>) {
+        self.shown = self.previous(live).or(self.shown);
     }
 
     /// Moves to the next step. Returns `false` unless a step is being revisited.
-    pub fn forward(&mut self, live: Option<&StepView>) -> bool {
+    pub fn forward(&mut self, live: Option<Pause>) -> bool {
         let Some(shown) = self.shown.take() else { return false };
-        if shown + 1 < self.index(live) {
+        if shown + 1 < self.live_index(live) {
             self.shown = Some(shown + 1);
         }
         true

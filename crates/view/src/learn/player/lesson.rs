@@ -189,6 +189,8 @@ impl Player {
         if self.is_in_sync(session) {
             self.lesson_state.record_guess(&self.script_player, session.world());
         }
+        // An answer at a prompt changes that step's card.
+        self.record_step();
         chosen
     }
 
