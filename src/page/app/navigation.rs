@@ -5,7 +5,7 @@
 
 use super::{App, AppMsg};
 use crate::page::common::browser::{self, task_runs};
-use crate::page::common::dom::url;
+use crate::page::common::dom::url::{self, with_fragment};
 use crate::page::common::message::open_request::{OpenRequest, RunSource, UrlChange};
 use crate::page::common::opening;
 use crate::page::share::import;
@@ -54,6 +54,11 @@ impl Navigation {
         let entry_run = browser::last_run_of_tab();
         let own_run = entry_run.as_ref().and_then(|run| RunId::new(&browser::run_note(run, OWN_RUN_KEY)?));
         Navigation { in_task: false, own_run, entry_run, _history_listener: listener }
+    }
+
+    /// Returns whether the history entry named `run` before it was opened, as it does after a reload.
+    pub(super) fn is_entry_run(&self, run: Option<&RunId>) -> bool {
+        self.entry_run.as_ref() == run
     }
 
     /// Records that a run has opened. `run` is `None` for a run in memory, and `starts_task` is set if a task
@@ -141,10 +146,6 @@ impl App {
         self.options = url::options();
         self.options.write = false;
     }
-}
-
-fn with_fragment(url: Option<String>) -> Option<String> {
-    Some(url? + &window()?.location().hash().ok()?)
 }
 
 /// Adds a history entry, or changes the current one. `state` defaults to that of the current entry. Returns

@@ -2,6 +2,7 @@
 //! screen, or enter full screen.
 //!
 //! An attribute of the root element stores whether the mode is on, for the style sheets and for the next run.
+//! The URL's `present` follows it, for a reload.
 
 use crate::page::common::dom::key_press::{KeyPress, has_keyboard_focus, is_field, is_in, target};
 use crate::page::common::dom::query::find;
@@ -18,8 +19,11 @@ use raftglass_run::Pace;
 use raftglass_sim::Micros;
 use raftglass_text::embedding::presenter;
 use raftglass_text::timeline as text;
+use raftglass_view::common::keys::Command;
+use raftglass_view::embedding::presenter_history::PresenterHistory;
 use raftglass_view::embedding::presenter_keys::{Press, press};
 use raftglass_view::stage::narration::is_stop;
+use raftglass_view::timeline::Position;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
@@ -33,6 +37,7 @@ pub struct Presenter {
     blank: bool,
     /// The state of playing up to the next notable event, after *Next* was pressed; otherwise `None`.
     seeking: Option<Seeking>,
+    history: PresenterHistory,
     /// The virtual time at which *Next* has given up its search.
     exhausted_at: Option<Micros>,
     seed: u64,
@@ -48,6 +53,7 @@ struct PageKeys {
 }
 
 struct Seeking {
+    start: Position,
     pace: Pace,
     last_notification: u64,
     end: Micros,
@@ -66,15 +72,16 @@ thread_local! {
 
 impl Presenter {
     pub fn new(run: &RunState) -> Presenter {
-        if !URL_OPTION_APPLIED.replace(true) && url::options().present {
-            set_presenting(true);
-        }
+        let is_requested = !URL_OPTION_APPLIED.replace(true) && url::options().present;
+        // The run may belong to another history entry, whose URL is from before the mode has changed.
+        set_presenting(is_requested || is_presenting());
         let page_keys = Rc::default();
         Presenter {
             exhausted_at: None,
             enabled: is_presenting(),
             blank: false,
             seeking: None,
+            history: PresenterHistory::default(),
             seed: run.session.world().setup().seed,
             _keys: listen(run.on, Rc::clone(&page_keys)),
             page_keys,
@@ -88,6 +95,11 @@ impl Presenter {
     /// Returns whether presenter mode is on, and *Next* has not just failed to find a notable event.
     pub fn may_have_events(&self, run: &RunState) -> bool {
         self.enabled && self.exhausted_at != Some(run.session.now())
+    }
+
+    /// Returns whether presenter mode is on, and *Back* would undo a press of *Next*.
+    pub fn can_undo(&self, run: &RunState) -> bool {
+        self.enabled && (self.seeking.is_some() || self.history.can_undo(run.session.world()))
     }
 
     pub fn use_page_keys(&self, down: bool, up: bool) {
@@ -115,7 +127,10 @@ impl Presenter {
             PresenterMsg::Press(Press::Next) => self.seek(run),
             PresenterMsg::Press(Press::Back) => {
                 self.stop(run);
-                timeline.handle_message(run, &TimelineMsg::Jump { kind: None, forward: false });
+                match self.history.undo(run.session.world()) {
+                    Some(start) => timeline.visit(run, &start),
+                    None => timeline.handle_key(run, Command::Back),
+                }
             }
         }
     }
@@ -129,7 +144,8 @@ impl Presenter {
     }
 
     fn stop(&mut self, run: &mut RunState) {
-        if self.seeking.take().is_some() {
+        if let Some(seeking) = self.seeking.take() {
+            self.history.record(seeking.start, run.session.world());
             run.playback.playing = false;
         }
     }
@@ -139,7 +155,8 @@ impl Presenter {
         let last_notification = run.session.world().notification_count();
         run.session.ignore_past_violations();
         let end = run.session.now().plus(SEEK_LIMIT);
-        self.seeking = Some(Seeking { pace: Pace::default(), last_notification, end });
+        let start = Position::of(run.session.world());
+        self.seeking = Some(Seeking { start, pace: Pace::default(), last_notification, end });
         run.playback.playing = true;
     }
 
@@ -220,6 +237,9 @@ fn is_presenting() -> bool {
 fn set_presenting(enabled: bool) {
     if let Some(root) = root() {
         root.toggle_attribute_with_force(PRESENTING_ATTRIBUTE, enabled).ok();
+    }
+    if url::options().present != enabled {
+        url::set_switch("present", enabled);
     }
 }
 

@@ -8,7 +8,7 @@ use raftglass_script::script::Stage;
 use raftglass_sim::{Micros, Notification, Place, ReplayEnd};
 use raftglass_text::timeline as text;
 use raftglass_view::stage::narration::is_stop;
-use raftglass_view::timeline::{Glyph, Kind, Mark, Window, beside};
+use raftglass_view::timeline::{Glyph, Kind, Mark, Position, Window, beside};
 
 /// Maximum distance from an event's marker at which a press on the seek bar snaps to it, in CSS pixels.
 const SNAP_DISTANCE: f64 = 6.0;
@@ -86,6 +86,16 @@ impl Timeline {
                 travel.seek(session, travel.viewed(), until);
             }
         });
+    }
+
+    /// Seeks to exactly this position on the viewed branch.
+    pub fn visit(&mut self, run: &mut RunState, position: &Position) {
+        self.navigate(run, |access, session| {
+            if let Some(travel) = access.travel_mut() {
+                travel.visit_after(session, travel.viewed(), position.place, position.actions.len());
+            }
+        });
+        self.report_jumps(run);
     }
 
     /// Moves the playhead with `travel`. Pauses in the past, announces entering and leaving it, and keeps the

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { Cluster } from "../harness/cluster.mjs";
 import { openCourses } from "../harness/course-pages.mjs";
 import { FIRST_NOTE, LESSON } from "../harness/figure.mjs";
 import { soon } from "../harness/soon.mjs";
@@ -62,3 +63,17 @@ for (const clicked of [false, true]) {
     await turnTo(3);
   });
 }
+
+test("in a cluster in presenter mode, Page Up undoes Page Down before it leaves the slide", async (t) => {
+  const deck = DECK.replace('src="crash.raft" speed="10"', 'servers="3" seed="7" present paused');
+  const { page, visit } = await openCourses(t, { "deck.html": deck, "crash.raft": LESSON });
+  const cluster = new Cluster(await visit("deck.html"));
+  await soon(() => page.evaluate(() => globalThis.ready.includes("lesson")), true);
+  await page.keyboard.press("PageDown");
+  await cluster.until(({ timeUs, playing }) => timeUs > 0 && !playing, "the first stop");
+  await page.keyboard.press("PageUp");
+  await cluster.until(({ timeUs }) => timeUs === 0, "the start");
+  assert.equal(await page.evaluate(() => globalThis.current), 0);
+  await page.keyboard.press("PageUp");
+  await soon(() => page.evaluate(() => globalThis.current), -1);
+});

@@ -2,11 +2,15 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { settled } from "../harness/activity.mjs";
+import { rendered, settled } from "../harness/activity.mjs";
 import { violations } from "../harness/axe.mjs";
 import { leaderOf } from "../harness/cluster.mjs";
+import { openFromLearn } from "../harness/course.mjs";
 import { showsStep } from "../harness/course-pages.mjs";
+import { advance } from "../harness/frames.mjs";
 import { openCluster } from "../harness/open.mjs";
+import { soon } from "../harness/soon.mjs";
+import { reload } from "../harness/tasks.mjs";
 
 test("a speaker steps from one thing worth telling to the next, and back", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?seed=5&present&speed=1", panels: true });
@@ -45,12 +49,9 @@ test("a speaker steps from one thing worth telling to the next, and back", async
   assert.match(await narration(), /asks? for|vot|leader|term|commit/i);
   const here = times.at(-1);
   await page.keyboard.press("PageUp");
-  const back = await cluster.until((view) => view.timeUs < here, "the step before");
-  // That is the mark before on the timeline, not just any event.
+  await cluster.until((view) => view.timeUs === times.at(-2), "the step before");
   await page.getByRole("button", { name: "Now" }).last().click();
   await cluster.until((view) => view.timeUs === here, "the present");
-  await page.keyboard.press("[");
-  await cluster.until((view) => view.timeUs === back.timeUs, `the mark at ${back.timeUs} µs`);
 
   // Black, and back with any press; the remote control's last key leaves.
   await page.keyboard.press("b");
@@ -64,6 +65,58 @@ test("a speaker steps from one thing worth telling to the next, and back", async
   await bar.waitFor();
   await page.getByRole("button", { name: "Exit presenter mode" }).click();
   await bar.waitFor({ state: "detached" });
+});
+
+test("on a free run, Page Up undoes each Page Down, even one that still plays or has found nothing", async (t) => {
+  const { page, cluster } = await openCluster(t, { query: "?servers=3&seed=7&present&paused" });
+  const screen = async () => {
+    const { timeUs, digest, playing } = await cluster.view();
+    return { timeUs, digest, playing, sentence: await page.locator(".narration").innerText() };
+  };
+  const pageDown = async () => {
+    await page.keyboard.press("PageDown");
+    await rendered(page);
+    await cluster.until(({ playing }) => !playing, "the next stop");
+    return screen();
+  };
+  const pageUpTo = async (expected) => {
+    await page.keyboard.press("PageUp");
+    await soon(screen, expected);
+  };
+  const seen = [await screen()];
+  while (seen.at(-1).timeUs < 1_500_000) seen.push(await pageDown());
+  assert.ok(seen.length > 5, "the election has too few stops");
+  for (const expected of seen.toReversed().slice(1)) await pageUpTo(expected);
+
+  await page.keyboard.press("PageDown");
+  await advance(page);
+  await pageUpTo(seen[0]);
+  for (const expected of seen.slice(1, 5)) assert.deepEqual(await pageDown(), expected);
+});
+
+test("a reload keeps presenter mode on or off, in any history entry", async (t) => {
+  const { page, cluster } = await openCluster(t, { query: "?seed=5&paused" });
+  const bar = page.getByRole("region", { name: "Presenter mode" });
+  const reloadWithBars = async (count) => {
+    await soon(() => bar.count(), count);
+    await reload(page);
+    await cluster.until(({ digest }) => digest, "the tools");
+    await soon(() => bar.count(), count);
+  };
+  await page.keyboard.press("p");
+  await reloadWithBars(1);
+  await page.keyboard.press("Escape");
+  await reloadWithBars(0);
+
+  await cluster.button("Learn").click();
+  await openFromLearn(page, "The first election");
+  await showsStep(page, /1 of 8/);
+  await page.keyboard.press("p");
+  await bar.waitFor();
+  await page.goBack();
+  await page.locator(".action-bar").waitFor();
+  await settled(page);
+  await reloadWithBars(1);
 });
 
 test("a lesson's text and logs grow with the screen, and a remote control passes its questions", async (t) => {

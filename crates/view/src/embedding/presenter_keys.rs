@@ -5,7 +5,7 @@
 pub enum Press {
     /// Plays up to the next notable event, or pauses if playback is already under way.
     Next,
-    /// Goes back to the previous notable event.
+    /// Undoes `Next`, or else goes back to the previous notable event.
     Back,
     /// Blanks the screen until the next press.
     Blank,

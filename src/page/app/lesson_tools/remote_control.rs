@@ -27,6 +27,7 @@ impl LessonTools {
     pub(super) fn route_slide_key(&mut self, context: &mut PanelContext, key: &'static str) {
         let has_step = |press: &Press| match self.learning.has_steps() {
             true => self.learning.step_message(*press).is_some(),
+            false if *press == Press::Back => self.stage.presenter.can_undo(context.run),
             false => *press == Press::Next && self.stage.presenter.may_have_events(context.run),
         };
         if let Some(msg) = press(key).and_then(|press| self.card.question_message(press)) {

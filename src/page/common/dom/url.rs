@@ -106,6 +106,19 @@ pub fn edited(remove: &[&str], add: Option<String>) -> Option<String> {
     Some(if query.is_empty() { path } else { format!("{path}?{query}") })
 }
 
+/// Adds a parameter without a value to the URL of the current history entry, or removes it. Returns `None` if the
+/// page has no [`history`], or the browser denies the change.
+pub fn set_switch(name: &str, is_on: bool) -> Option<()> {
+    let url = with_fragment(edited(&[name], is_on.then(|| name.to_owned())))?;
+    let history = history()?;
+    history.replace_state_with_url(&history.state().ok()?, "", Some(&url)).ok()
+}
+
+/// Appends the page's fragment to `url`.
+pub fn with_fragment(url: Option<String>) -> Option<String> {
+    Some(url? + &window()?.location().hash().ok()?)
+}
+
 /// Returns the tab's history, or `None` in an iframe or a saved page, where that belongs to the host.
 pub fn history() -> Option<History> {
     let window = window().filter(|window| window.parent().ok().flatten().as_ref() == Some(window))?;
