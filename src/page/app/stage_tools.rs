@@ -2,6 +2,7 @@
 
 use super::tools::{RunEvent, Slot, Tools};
 use crate::page::common::browser;
+use crate::page::common::dom::double_click;
 use crate::page::common::message::panels::InvariantsMsg;
 use crate::page::common::message::tools::PresenterMsg;
 use crate::page::common::message::{Msg, Selection, ToolMsg};
@@ -18,6 +19,7 @@ use crate::page::stage::effects::Effects;
 use crate::page::stage::menu::Menus;
 use crate::page::stage::ring::Overlay;
 use crate::page::stage::service::Service;
+use gloo_events::EventListener;
 use raftglass_embed::Panel;
 use raftglass_script::script::Script;
 use raftglass_sim::{Origin, World};
@@ -41,6 +43,7 @@ pub struct StageTools {
     effects: Effects,
     violation: ViolationHighlight,
     pub live_region: LiveRegion,
+    _double_click_guard: Option<[EventListener; 2]>,
 }
 
 pub fn create(PanelContext { run, timeline, .. }: &mut PanelContext) -> Box<dyn Tools> {
@@ -56,6 +59,7 @@ pub fn create(PanelContext { run, timeline, .. }: &mut PanelContext) -> Box<dyn 
         effects: Effects::default(),
         violation: ViolationHighlight::default(),
         live_region: LiveRegion::default(),
+        _double_click_guard: double_click::guard(),
     })
 }
 

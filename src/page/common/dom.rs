@@ -2,6 +2,7 @@
 
 pub mod clipboard;
 pub mod clock;
+pub mod double_click;
 pub mod fetch;
 pub mod generated_file;
 pub mod key_buffer;

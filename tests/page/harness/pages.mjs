@@ -5,6 +5,7 @@ import { observeActivity } from "./activity.mjs";
 import { drawnAlike } from "./chance.mjs";
 import { framesOnDemand } from "./frames.mjs";
 import { withPanels } from "./preferences.mjs";
+import { separateTaps } from "./touch.mjs";
 
 /** What lasts when a page goes to another address. */
 const LASTING = {
@@ -50,6 +51,7 @@ export async function takePage(browser, options, inRealTime, panels) {
   const context = await browser.newContext(options);
   await drawnAlike(context);
   await (inRealTime ? observeActivity : framesOnDemand)(context);
+  if (options.hasTouch) await separateTaps(context);
   if (panels) await withPanels(context);
   const page = await context.newPage();
   const end = context.close.bind(context);

@@ -1,5 +1,7 @@
 // Fingers on the page, as a touch screen tells the browser of them: it decides itself what scrolls, and what the page gets.
 
+import { rendered } from "./activity.mjs";
+
 /** What a page is opened with to have a phone's touch screen. */
 export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
@@ -27,4 +29,39 @@ export async function swipe(page, ...ways) {
   }
   await tell("touchEnd", [], Date.now() / 1000 + REST_SECONDS);
   await screen.detach();
+}
+
+/** Installs `tapClock` in a document. It sets the time and the count of each click that a tap causes. */
+function installTapClock() {
+  globalThis.tapClock = { intervalMs: 1_000 };
+  let now = 0;
+  addEventListener("click", (event) => {
+    now += globalThis.tapClock.intervalMs;
+    // Not all browsers count taps.
+    if (event.pointerType === "touch") Object.defineProperty(event, "detail", { value: 1 });
+    Object.defineProperty(event, "timeStamp", { value: now });
+  }, { capture: true });
+}
+
+/**
+ * Makes taps a second apart, as the page sees them. A test taps so fast that any two could be a double tap.
+ * @param {import("playwright-core").BrowserContext} context
+ */
+export function separateTaps(context) {
+  return context.addInitScript(installTapClock);
+}
+
+/**
+ * Taps twice at the centre of a control, 150 ms apart as the page sees it, and lets the page render after each tap.
+ * @param {import("playwright-core").Locator} control
+ */
+export async function doubleTap(control) {
+  const page = control.page();
+  await control.scrollIntoViewIfNeeded();
+  const { x, y, width, height } = await control.boundingBox();
+  for (const nextIntervalMs of [150, 1_000]) {
+    await page.touchscreen.tap(x + width / 2, y + height / 2);
+    await rendered(page);
+    await page.evaluate((intervalMs) => (globalThis.tapClock.intervalMs = intervalMs), nextIntervalMs);
+  }
 }

@@ -1,0 +1,47 @@
+// The second half of a double click or double tap does not press a button that the first half has revealed.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { rendered, settled } from "../harness/activity.mjs";
+import { advanceUntil } from "../harness/frames.mjs";
+import { openCluster, pastOpen } from "../harness/open.mjs";
+import { card, press, shows } from "../harness/tasks.mjs";
+import { PHONE, doubleTap } from "../harness/touch.mjs";
+
+/** Clicks twice at the centre of a control, and lets the page render in between, as it does for a real hand. */
+async function doubleClick(control) {
+  const page = control.page();
+  await control.hover();
+  for (const clickCount of [1, 2]) {
+    await page.mouse.down({ clickCount });
+    await page.mouse.up({ clickCount });
+    await rendered(page);
+  }
+}
+
+for (const [name, twice, context] of [["double click", doubleClick, {}], ["double tap", doubleTap, PHONE]]) {
+  test(`a ${name} leaves the network partitioned, and repeats a button that stays`, async (t) => {
+    const { page, cluster } = await openCluster(t, { query: "?seed=7&speed=1", context });
+    await cluster.leader();
+    await pastOpen(page);
+    const [partition, heal] = [cluster.button("Partition the network"), cluster.button("Heal the network")];
+    await twice(partition);
+    assert.deepEqual([await partition.count(), await heal.count()], [0, 1]);
+    await heal.click();
+    await partition.waitFor();
+    await twice(cluster.button("Send a command"));
+    await advanceUntil(page.locator(".sender").nth(1));
+  });
+
+  test(`a ${name} on Answer stays at the verdict`, async (t) => {
+    // In this size, Next question takes the place of Answer.
+    const { page } = await openCluster(t, { query: "?practice=study-1-2", context: { ...context, viewport: { width: 390, height: 664 } } });
+    await shows(page, /^Answer$/);
+    await card(page).getByRole("listitem").getByRole("button").first().click();
+    await twice(card(page).getByRole("button", { name: "Answer", exact: true }));
+    await settled(page);
+    assert.match(await card(page).locator(".verdict").innerText(), /Right|Not quite/);
+    await press(page, "Next question");
+    await shows(page, /^Answer$/);
+  });
+}
