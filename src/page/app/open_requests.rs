@@ -254,6 +254,7 @@ impl App {
         self.close_run();
         let is_new = *session.open_result() == OpenResult::New;
         let script = script.filter(|_| is_new || matches!(request.source, RunSource::Continue(..)));
+        let is_reload = self.navigation.is_entry_run(session.run());
         self.navigation.on_opened(session.run(), script.as_ref().is_some_and(|start| start.task.is_some()));
         // A script controls playback itself.
         let playing = autoplay && script.is_none() && session.persistence() != opening::STORAGE_FULL;
@@ -265,7 +266,7 @@ impl App {
         if starts_introduction {
             run.start_introduction();
         } else if matches!(request.source, RunSource::Visit) {
-            run.resume_introduction();
+            run.resume_introduction(is_reload);
         }
         self.run_notices = run.opening_notices().map(AttrValue::from).collect();
         for notice in self.run_notices.clone() {
@@ -284,6 +285,7 @@ impl App {
             self.speed = run.playback.fixed_speed();
             self.panels_open = run.panels_open;
             self.layout = run.layout;
+            run.end_introduction();
             run.handle_message(Msg::Unload);
             self.notices = self.page_notices();
             self.run_notices.clear();

@@ -46,6 +46,15 @@ impl Timeline {
         result
     }
 
+    /// Takes back the restart that reopening the run has caused. Blocks until the history is ready, so the run must
+    /// be short.
+    pub fn discard_restart(&mut self, run: &mut RunState) {
+        while self.access.travel().is_none() {
+            self.run_work_slice(run);
+        }
+        self.lend(run, |run, travel| travel.map(|travel| travel.discard_restart(run.session)));
+    }
+
     /// Returns whether the run has jumped to another branch since the last call. Message IDs and log indexes
     /// then have other meanings. An action in the past is not a jump, since it continues the shown state.
     pub fn take_branch_jump(&mut self) -> bool {

@@ -2,12 +2,13 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { rendered } from "../harness/activity.mjs";
+import { rendered, settled } from "../harness/activity.mjs";
 import { violations } from "../harness/axe.mjs";
-import { leaderOf } from "../harness/cluster.mjs";
+import { leaderOf, storage } from "../harness/cluster.mjs";
 import { STEP_MS, advance, advanceUntil } from "../harness/frames.mjs";
 import { openHost } from "../harness/host.mjs";
 import { openCluster } from "../harness/open.mjs";
+import { soon } from "../harness/soon.mjs";
 import { arcOffsets } from "../harness/timers.mjs";
 
 const introduction = (page) => page.getByRole("region", { name: "Introduction" });
@@ -226,7 +227,7 @@ for (const input of ["keyboard", "touch"]) {
 }
 
 test("Skip shows the whole page at once, and who comes again is not introduced again", async (t) => {
-  const { page, cluster } = await openCluster(t);
+  const { page, cluster, url } = await openCluster(t);
   await page.getByRole("button", { name: "Skip" }).click();
   await free(page, cluster);
   await page.reload();
@@ -242,7 +243,49 @@ test("Skip shows the whole page at once, and who comes again is not introduced a
   await page.keyboard.press("?");
   await page.getByRole("dialog").getByRole("button", { name: "Show the introduction again" }).click();
   await sentence(page, "nothing yet");
-  // Nor who loads the page again in the middle.
+  // Nor who has left in the middle, and comes again.
+  await page.goto("about:blank");
+  await page.goto(url);
+  await cluster.drawn();
+  assert.equal(await introduction(page).count(), 0);
+});
+
+test("a reload at any step continues there, with the same cluster, the answer and Back", async (t) => {
+  const { page, cluster } = await openCluster(t);
+  const screen = async () => {
+    await rendered(page);
+    const { timeUs, servers } = await cluster.view();
+    return { text: await introduction(page).innerText(), timeUs, servers };
+  };
+  const reloadInPlace = async () => {
+    await settled(page);
+    const before = await screen();
+    await page.reload();
+    await cluster.drawn();
+    await soon(screen, before);
+  };
+  for (const step of [/keep one value/, /ran out first/, /Be a client/, /copies it/, /Is the value lost/]) {
+    await until(page, step);
+    await reloadInPlace();
+  }
+  await answer(page, "Yes");
+  for (const step of [/You said it is lost/, /Ask it/, /still reads 5/]) {
+    await until(page, step);
+    await reloadInPlace();
+  }
+  await cluster.button("Back").click();
+  await introduction(page).getByText("7 of 11").waitFor();
+  await reloadInPlace();
+
+  await until(page, /reload this page/);
+  await page.reload();
+  await introduction(page).getByText("Power cut").waitFor();
+  assert.ok(await cluster.button("Back").isEnabled());
+  await advanceUntil(introduction(page).getByText("x is 5 again"));
+  await reloadInPlace();
+  await cluster.button("Try it yourself").click();
+  await free(page, cluster);
+  assert.deepEqual(Object.keys(await storage(page)).filter((key) => key.endsWith("/branches")), []);
   await page.reload();
   await cluster.drawn();
   assert.equal(await introduction(page).count(), 0);

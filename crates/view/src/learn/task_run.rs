@@ -82,13 +82,8 @@ impl<P: Platform> TaskRun<'_, P> {
 
     /// Takes back the restart that reopening the run has caused, without leaving a branch.
     pub(super) fn discard_restart(&mut self) {
-        if self.has_restarted()
-            && let Some(travel) = &mut self.travel
-        {
-            let restarted = travel.active();
-            if travel.undo(self.session).is_some() {
-                travel.replace_with_active(self.session, restarted);
-            }
+        if let Some(travel) = &mut self.travel {
+            travel.discard_restart(self.session);
         }
     }
 

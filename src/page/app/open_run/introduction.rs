@@ -13,7 +13,7 @@ use raftglass_run::Persistence;
 use raftglass_sim::Micros;
 use raftglass_text::learn::introduction::Moment;
 use raftglass_view::common::keys::Command;
-use raftglass_view::learn::introduction::{FOLLOWED_BY_EYE, FirstMinute, LEAD, Pace, page_classes};
+use raftglass_view::learn::introduction::{Bookmark, FOLLOWED_BY_EYE, FirstMinute, LEAD, Pace, page_classes};
 use raftglass_view::stage::narration::Beat;
 
 /// The state of the introduction that a first visit shows.
@@ -32,8 +32,11 @@ pub struct Introduction {
 /// Maximum virtual time to fast-forward in search of the next step, in milliseconds.
 const MAX_FAST_FORWARD_MS: u32 = 3_000;
 
-/// The note of a run whose introduction waits for a reload. It holds the number of actions after that reload.
-const RELOAD_NOTE: &str = "introduction";
+/// The run note with the [`Bookmark`]. It is empty once the introduction has ended.
+const BOOKMARK_NOTE: &str = "introduction-steps";
+
+/// The run note that releases up to 0.9.1 have stored before the power cut: the number of actions after it.
+const POWER_CUT_NOTE: &str = "introduction";
 
 /// Returns the button that opens the first lesson, or `None` while no tools can be loaded.
 fn lesson_button() -> Option<Button> {
@@ -50,39 +53,62 @@ impl Introduction {
 impl OpenRun {
     pub fn start_introduction(&mut self) {
         opening::skip_idle_time(&mut self.session, LEAD);
-        self.open_introduction(FirstMinute::default());
+        self.open_introduction(vec![(Moment::NoLeader, self.session.now())], None);
     }
 
-    /// Continues the introduction if the run was opened by the reload that it had asked for.
-    pub fn resume_introduction(&mut self) {
-        let note = self.session.run().and_then(|run| browser::run_note(run, RELOAD_NOTE));
-        if note == Some(self.world().record().actions().len().to_string()) {
-            self.open_introduction(FirstMinute::at(Moment::Restarted, true));
-            self.set_reload_note(true);
+    /// Continues the introduction if the page was left during it. Only the steps about the power cut keep the
+    /// restart of the servers. They also continue in another tab, whereas the others need `is_reload`.
+    pub fn resume_introduction(&mut self, is_reload: bool) -> Option<()> {
+        let (run, now) = (self.session.run()?, self.session.now());
+        // Opening the run has added the restart.
+        let actions = self.world().record().actions().len();
+        if browser::run_note(run, POWER_CUT_NOTE) == Some(actions.to_string()) {
+            return self.open_introduction(vec![(Moment::Restarted, now)], None);
         }
-    }
-
-    /// Stores whether the introduction continues after the next reload.
-    fn set_reload_note(&self, continues: bool) {
-        let Some(run) = self.session.run() else { return };
-        if continues {
-            browser::set_run_note(run, RELOAD_NOTE, &(self.world().record().actions().len() + 1).to_string());
-        } else if browser::run_note(run, RELOAD_NOTE).is_some() {
-            browser::set_run_note(run, RELOAD_NOTE, "");
+        let mut bookmark = Bookmark::read(&browser::run_note(run, BOOKMARK_NOTE)?)?;
+        if bookmark.actions.checked_add(1)? != actions as u64 {
+            return None;
         }
+        match bookmark.steps.last()?.0 {
+            Moment::PowerCut => bookmark.steps.push((Moment::Restarted, now)),
+            Moment::Restarted => {}
+            _ if is_reload => self.with_context(|context, _| {
+                context.timeline.discard_restart(context.run);
+                if let Some(time) = bookmark.past {
+                    context.timeline.seek_to_time(context.run, time);
+                }
+            }),
+            _ => return None,
+        }
+        self.open_introduction(bookmark.steps, bookmark.guess)
     }
 
-    fn open_introduction(&mut self, progress: FirstMinute) {
+    /// Stores the position in the introduction, for a reload.
+    pub(super) fn save_introduction(&self) {
+        let (Some(run), Some(introduction)) = (self.session.run(), &self.introduction) else { return };
+        let mut steps = introduction.history.clone();
+        steps.push((introduction.progress.moment(), introduction.step_start));
+        let actions = self.timeline.past_access().head(&self.session).record().actions().len() as u64;
+        let past = self.session.is_past().then(|| self.session.now());
+        let bookmark = Bookmark { actions, past, guess: introduction.guess, steps };
+        browser::set_run_note(run, BOOKMARK_NOTE, &bookmark.to_string());
+    }
+
+    /// Shows the last of the steps in `history`. Returns `None` if there is none.
+    fn open_introduction(&mut self, mut history: Vec<(Moment, Micros)>, guess: Option<bool>) -> Option<()> {
+        let (moment, step_start) = history.pop()?;
         self.playback.playing = true;
         let reduced_motion = web_sys::window()
             .and_then(|window| window.match_media("(prefers-reduced-motion: reduce)").ok()?);
         self.introduction = Some(Introduction {
-            progress,
-            history: Vec::new(),
-            step_start: self.session.now(),
-            guess: None,
+            progress: FirstMinute::at(moment, true),
+            history,
+            step_start,
+            guess,
             reduced_motion: reduced_motion.is_some_and(|query| query.matches()),
         });
+        self.save_introduction();
+        Some(())
     }
 
     pub fn is_introducing(&self) -> bool {
@@ -143,12 +169,16 @@ impl OpenRun {
         }
     }
 
-    pub(super) fn end_introduction(&mut self) {
+    pub fn end_introduction(&mut self) {
         if self.introduction.take().is_some() {
             if self.session.is_past() {
                 self.with_context(|context, _| context.timeline.return_to_now(context.run));
             }
-            self.set_reload_note(false);
+            if let Some(run) = self.session.run()
+                && browser::run_note(run, BOOKMARK_NOTE).is_some()
+            {
+                browser::set_run_note(run, BOOKMARK_NOTE, "");
+            }
             self.notify(RunEvent::IntroductionEnded);
             self.playback.playing = true;
         }
@@ -200,7 +230,7 @@ impl OpenRun {
         if introduction.progress.advance(automatic) {
             introduction.history.push((from, introduction.step_start));
             introduction.step_start = world.now();
-            self.set_reload_note(matches!(from, Moment::Read | Moment::PowerCut));
+            self.save_introduction();
             if from == Moment::PowerCut {
                 // The beats begin with this step.
                 self.narrate(Request::Reset);
@@ -212,6 +242,7 @@ impl OpenRun {
             Some(action) => self.act(action),
             None => return false,
         }
+        self.save_introduction();
         // A restart takes no time.
         if matches!(from, Moment::Read | Moment::PowerCut) {
             self.check_introduction();
@@ -237,6 +268,7 @@ impl OpenRun {
         let Some((moment, at)) = introduction.history.pop() else { return };
         (introduction.progress, introduction.step_start) = (FirstMinute::at(moment, false), at);
         self.with_context(|context, _| context.timeline.seek_to_time(context.run, at));
+        self.save_introduction();
         self.playback.playing = true;
     }
 

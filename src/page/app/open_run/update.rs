@@ -33,6 +33,7 @@ impl OpenRun {
             Msg::Frame(elapsed_ms) => return self.frame(elapsed_ms),
             Msg::Unload => {
                 self.session.save();
+                self.save_introduction();
                 self.timeline.retry_saving_branches(&mut self.session);
                 return false;
             }

@@ -21,7 +21,7 @@ impl Visit {
     fn new(seed: u64) -> Visit {
         let mut world = World::new(with_single_candidate(Setup::new(seed, 5))).expect("a cluster");
         world.advance_to(world.next_event_at().expect("a timer").since(LEAD));
-        let introduction = FirstMinute::default();
+        let introduction = FirstMinute::at(Moment::NoLeader, true);
         Visit {
             world,
             introduction,
