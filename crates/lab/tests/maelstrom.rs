@@ -60,7 +60,17 @@ fn correct_store_passes() {
     assert_eq!((outcome.failure, outcome.evidence, outcome.undecided_key), (None, None, None));
     assert_eq!((outcome.never_succeeded, outcome.ignored_reply, outcome.has_started), (None, None, true));
     assert_eq!((outcome.answered.0 + outcome.errors, outcome.unanswered), (requests, 0));
-    assert_eq!(outcome.malformed_reply, None);
+    assert_eq!((outcome.malformed_reply, outcome.empty_line), (None, None));
+}
+
+#[test]
+fn empty_line_is_noted() {
+    for line in ["", " \t"] {
+        let mut run = Maelstrom::new(1, 3);
+        run.handle_output(Micros::ZERO, N0, line);
+        let outcome = run.finish(Micros::ZERO);
+        assert_eq!((outcome.failure, outcome.empty_line), (None, Some(N0)));
+    }
 }
 
 #[test]

@@ -23,7 +23,7 @@ impl Lines for Slow {
 fn assert_not_judged(assessment: &Assessment<'_>) {
     assert_eq!((assessment.failure, assessment.gap), (None, Some(Gap::TimeLimit(300))));
     for strict in [false, true] {
-        assert_eq!(assessment.status(Policy { strict, ..Policy::default() }), Status::NotJudged);
+        assert_eq!(assessment.status(Policy { strict }), Status::NotJudged);
     }
 }
 

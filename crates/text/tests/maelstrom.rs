@@ -79,6 +79,15 @@ fn needless_refusal_is_a_warning() {
 }
 
 #[test]
+fn empty_line_is_a_warning() {
+    let mut outcome = election(true, false);
+    assert_eq!(fails(&outcome), [false, false]);
+    outcome.empty_line = raftglass_raft::ServerId::new(2);
+    assert_eq!(fails(&outcome), [false, true]);
+    assert!(NodeReport::of(&outcome, false).empty_line.unwrap().starts_with("n1 printed an empty line"));
+}
+
+#[test]
 fn run_without_replies_is_not_judged() {
     for messages in [&[][..], &[request_vote(0, 1, 1)]] {
         let outcome = outcome(messages);

@@ -5,7 +5,7 @@ use super::processes::Processes;
 use super::program_errors::program_failure_details;
 use super::results::{RunResult, TestResult};
 use super::transcript::Transcript;
-use super::{TestArgs, interrupt, parallel};
+use super::{TestArgs, interrupt, parallel, selection};
 use crate::cli::error_formatting::{fail, read_error_message};
 use crate::cli::host::{Host, MAX_SCRIPT_BYTES};
 use raftglass_input::NotText;
@@ -34,8 +34,8 @@ pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> TestR
             break;
         }
         let mut note = (!has_disk && search.failed().is_none()).then(|| text::NO_RESTARTS.to_string());
-        // Only one failure is reported. Shrinking is still needed to see if a duplicate is essential.
-        if let Some(run) = search.finding().filter(|run| test.failed == 0 || run.has_duplicates()) {
+        // Only one failure is reported.
+        if let Some(run) = search.finding().filter(|_| test.failed == 0) {
             host.progress(&text::SHRINKING);
             match record(args, |new_servers| schedules::shrink(run, new_servers)) {
                 Some(short) => search.reported = Some(short),
@@ -44,10 +44,9 @@ pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> TestR
         }
         let Some(reported) = &search.reported else { break };
         let assessment = search.assess();
-        let mut result = describe(args, reported, &assessment);
+        let mut result = describe(args, reported, &assessment, has_disk);
         result.findings.add_note(note);
         result.findings.add_note(text::straggler_note(search.straggler.map(|(_, straggler)| straggler)));
-        result.findings.hints.extend(assessment.needs_duplicate.then(|| text::NEEDS_DUPLICATE.to_string()));
         result.schedule = search.finding().map(|run| run.schedule.to_string());
         if search.failed().is_none() {
             result.extent = Some(text::schedules_run(SCHEDULES, search.steps));
@@ -94,7 +93,7 @@ pub(super) fn replay(args: &TestArgs, schedule: &Schedule, has_disk: bool) -> Te
     let continued = record(args, |new_servers| schedules::pursue(&recorded.run, has_disk, new_servers));
     let short = record(args, |new_servers| schedules::shrink(&continued.as_ref()?.run, new_servers));
     let recorded = short.or(continued).unwrap_or(recorded);
-    let (mut result, run) = (describe(args, &recorded, &recorded.assess_replay()), &recorded.run);
+    let (mut result, run) = (describe(args, &recorded, &recorded.assess_replay(), has_disk), &recorded.run);
     let (steps, skipped) = (schedule.steps.len(), schedule.steps.len().saturating_sub(run.records.len()));
     let note = if run.has_reached_limit { text::steps_beyond_limit } else { text::steps_skipped };
     result.findings.add_note((skipped > 0 && !run.has_failed()).then(|| note(skipped, steps)));
@@ -149,13 +148,24 @@ fn search(
 }
 
 /// Describes a run.
-fn describe(args: &TestArgs, recorded: &Recorded<Transcript>, assessment: &Assessment<'_>) -> RunResult {
+fn describe(
+    args: &TestArgs,
+    recorded: &Recorded<Transcript>,
+    assessment: &Assessment<'_>,
+    has_disk: bool,
+) -> RunResult {
     let Recorded { run, recording, .. } = recorded;
     let time = run.records.last().map(|record| record.time).unwrap_or_default();
+    let mut findings = Findings::of_schedule(run, assessment, args.policy());
+    if assessment.needs_duplicate {
+        findings
+            .hints
+            .push(text::needs_duplicate(&args.command_with(&selection::supported_scenarios(has_disk))));
+    }
     RunResult {
         seed: run.schedule.seed,
         time,
-        findings: Findings::of_schedule(run, assessment, args.policy()),
+        findings,
         debugging: Some(Debugging::new(recording.clone(), run.review.as_ref(), run.failure.as_ref(), time)),
         all_steps: if args.json && run.has_failed() { text::story(run) } else { Vec::new() },
         is_timed_out: assessment.gap.is_some_and(Gap::is_timeout),

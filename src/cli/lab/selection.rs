@@ -31,6 +31,22 @@ pub(in crate::cli) fn names() -> Vec<&'static str> {
     parts.chain(ALL.iter().map(|test| test.name)).collect()
 }
 
+/// Returns the names that select all of MIT's tests, but none with restarts unless the program `has_disk`.
+#[cfg(not(target_arch = "wasm32"))]
+pub(super) fn supported_scenarios(has_disk: bool) -> Vec<&'static str> {
+    let is_supported = |test: &&Test| has_disk || !test.restarts;
+    let mut names = Vec::new();
+    for part in Part::ALL {
+        let tests = ALL.iter().filter(|test| test.part == part);
+        if tests.clone().all(|test| is_supported(&test)) {
+            names.push(part_name(part));
+        } else {
+            names.extend(tests.filter(is_supported).map(|test| test.name));
+        }
+    }
+    names
+}
+
 /// Returns the names that resemble the unknown `word`, which may have MIT's prefix and suffix.
 pub(super) fn similar_names(word: &str) -> Option<String> {
     let word = normalize(word);
@@ -70,6 +86,18 @@ fn normalize(word: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    #[cfg(not(target_arch = "wasm32"))]
+    fn supported_scenarios_are_exactly_those_that_are_not_skipped() {
+        for has_disk in [false, true] {
+            let selected = Vec::from_iter(supported_scenarios(has_disk).into_iter().flat_map(select_tests));
+            assert_eq!(
+                selected,
+                Vec::from_iter((0..ALL.len()).filter(|index| has_disk || !ALL[*index].restarts))
+            );
+        }
+    }
 
     #[test]
     fn each_spelling_selects_exactly_its_test() {

@@ -17,8 +17,8 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::MessageEvent;
 use yew::AttrValue;
 
-/// The verdicts are those of the CLI for a test that is named.
-const POLICY: Policy = Policy { strict: false, counts_duplicates: true };
+/// The verdicts are those of the CLI without `--strict`.
+const POLICY: Policy = Policy { strict: false };
 
 /// One test for a worker to run.
 #[derive(Clone)]

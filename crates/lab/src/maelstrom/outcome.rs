@@ -84,6 +84,8 @@ pub struct Outcome {
     pub never_succeeded: Option<&'static str>,
     /// The first node that sent a client a message without an integer `in_reply_to`. Clients ignore those.
     pub ignored_reply: Option<ServerId>,
+    /// The first node that printed an empty line, which Maelstrom rejects.
+    pub empty_line: Option<ServerId>,
     /// The first malformed reply to a client, preferably to a command of the type `never_succeeded`.
     pub malformed_reply: Option<MalformedReply>,
     /// Trace of the messages between the nodes, as JSON lines in the format of `docs/reference/trace-format.md`.

@@ -25,7 +25,7 @@ pub fn shrink(run: &Run, new_servers: NewServers<'_>) -> Option<Run> {
         let lead = |run: &Run| run.steps_until(run.review.as_ref()?.first_lead()?);
         return confirm(run, lead(run)?, new_servers, |short| !short.has_failed() && lead(short).is_some());
     }
-    // A failure counts for less if it needs a duplicate.
+    // The report says whether the failure needs a duplicate, which MIT's tests never cause.
     let is_single = |next: &Move| !matches!(next, Move::Duplicate(..));
     let single = run
         .has_duplicates()

@@ -26,8 +26,6 @@ pub enum Status {
 pub struct Policy {
     /// Whether every warning and every [`Gap`] fails.
     pub strict: bool,
-    /// Whether a failure counts if it needs a duplicated request, which MIT's tests never cause.
-    pub counts_duplicates: bool,
 }
 
 /// The reason why a part of a run could not be checked.
@@ -123,10 +121,8 @@ impl<'a> Assessment<'a> {
     #[must_use]
     pub fn status(&self, policy: Policy) -> Status {
         let has_failed = self.failure.is_some() || self.has_unsafe_step();
-        let has_warning = has_failed || !self.steps.is_empty();
-        if has_failed && (policy.counts_duplicates || !self.needs_duplicate)
-            || policy.strict && (has_warning || self.gap.is_some_and(|gap| !gap.is_timeout()))
-        {
+        let has_warning = !self.steps.is_empty();
+        if has_failed || policy.strict && (has_warning || self.gap.is_some_and(|gap| !gap.is_timeout())) {
             Status::Failed
         } else if self.gap.is_some() && !self.is_gap_covered {
             Status::NotJudged

@@ -9,7 +9,7 @@ use raftglass_lab::{Failure, Policy, Status};
 /// Returns the verdicts on a run, without and with `--strict`.
 fn statuses(run: Run) -> [Status; 2] {
     let recorded = Recorded { run, has_encoded_commands: false, recording: () };
-    [false, true].map(|strict| recorded.assess().status(Policy { strict, counts_duplicates: false }))
+    [false, true].map(|strict| recorded.assess().status(Policy { strict }))
 }
 
 #[test]
@@ -83,6 +83,6 @@ fn a_run_is_continued_from_a_commit_that_is_on_too_few_disks() {
 }
 
 #[test]
-fn a_failure_that_needs_a_duplicate_is_a_warning() {
-    assert_eq!(statuses(shrunk(Bug::VoteCountedTwice)), [Status::Warning, Status::Failed]);
+fn a_failure_that_needs_a_duplicate_fails() {
+    assert_eq!(statuses(shrunk(Bug::VoteCountedTwice)), [Status::Failed; 2]);
 }

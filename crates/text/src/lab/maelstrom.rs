@@ -26,6 +26,8 @@ pub struct NodeReport {
     pub slow_step: Option<(usize, Sentence)>,
     /// The warning that clients ignored a reply.
     pub ignored_reply: Option<String>,
+    /// The warning that a node printed an empty line.
+    pub empty_line: Option<String>,
     /// The warning that a reply to a client does not match Maelstrom's schema.
     pub malformed_reply: Option<String>,
     /// The reason why the clients' history could not be checked.
@@ -51,8 +53,15 @@ impl NodeReport {
                 node = name(node)
             )
         });
+        report.empty_line = outcome.empty_line.map(|node| {
+            t!(
+                "{node} printed an empty line, which Maelstrom rejects. Print only messages to standard output",
+                node = name(node)
+            )
+        });
         report.malformed_reply = outcome.malformed_reply.as_ref().map(malformed_reply);
         let notes = [
+            &report.empty_line,
             &report.ignored_reply,
             &report.malformed_reply,
             &report.history_not_judged,

@@ -66,9 +66,8 @@ impl Run<'_> {
 
     fn warnings(&self) -> impl Iterator<Item = String> {
         let step = self.findings.slow_step.as_ref().map(|step| self.describe(step));
-        [self.findings.ignored_reply.clone(), self.findings.malformed_reply.clone(), step]
-            .into_iter()
-            .flatten()
+        let NodeReport { empty_line, ignored_reply, malformed_reply, .. } = &self.findings;
+        [empty_line.clone(), ignored_reply.clone(), malformed_reply.clone(), step].into_iter().flatten()
     }
 
     /// Returns the shell command for a run with the same faults and commands.

@@ -1,6 +1,6 @@
 //! Tests of the `safety` part on the command line: its story, its files and its replay.
 
-use super::{RAFT, lab, with_bug};
+use super::{RAFT, lab, with_bug, without_disk};
 use crate::cli::harness::TestDir;
 use serde_json::Value;
 use std::fs;
@@ -70,23 +70,35 @@ fn cluster_of_one_runs_on_request() {
 
 #[test]
 #[ignore = "needs Python, and is slow"]
-fn slow_failure_that_needs_a_duplicate_is_a_warning_by_default() {
+fn slow_failure_that_needs_a_duplicate_fails_by_default() {
     let program =
         with_bug("self.votes = {self.id}", "self.votes = [self.id]").replace("votes.add", "votes.append");
     let printed = lab(&[], &program);
-    assert!(printed.output.contains("hint: this run has a message that arrives twice"), "{printed:?}");
-    assert!(printed.output.ends_with("\n22 of 22 tests passed, 1 with warnings\n"), "{printed:?}");
-    assert_eq!(printed.status, Some(0));
-    assert_eq!(lab(&["safety"], &program).status, Some(1));
+    let command =
+        "To run only those tests: raftglass lab elections agreement persistence -- python3 raft.py\n";
+    assert!(printed.output.contains(command), "{printed:?}");
+    assert!(printed.output.ends_with("\n21 of 22 tests passed\n"), "{printed:?}");
+    assert_eq!(printed.status, Some(1));
+}
+
+#[test]
+#[ignore = "needs Python, and is slow"]
+fn slow_command_for_mits_tests_omits_those_that_need_a_disk() {
+    let program = without_disk()
+        .replace("self.votes = {self.id}", "self.votes = [self.id]")
+        .replace("votes.add", "votes.append");
+    let printed = lab(&["safety"], &program);
+    let command = "raftglass lab elections agreement UnreliableAgree Figure8Unreliable -- python3 raft.py\n";
+    assert!(printed.output.contains(command), "{printed:?}");
 }
 
 #[test]
 #[ignore = "needs Python, and is slow"]
 fn slow_exception_on_a_duplicate_cites_no_section() {
     let program = with_bug("self.votes.add(", "assert peer not in self.votes; self.votes.add(");
-    let printed = lab(&[], &program);
-    let warning = printed.output.lines().find(|line| line.starts_with("  warning: ")).expect("a warning");
-    assert!(!warning.contains('§') && printed.status == Some(0), "{printed:?}");
+    let printed = lab(&["safety"], &program);
+    assert!(printed.output.contains("hint: this run has a message that arrives twice"), "{printed:?}");
+    assert!(!printed.output.contains('§') && printed.status == Some(1), "{printed:?}");
 }
 
 #[test]
