@@ -32,6 +32,14 @@ test("a trace is told event by event, with the first wrong one", () => {
   assert.deepEqual(reply, { lost: null, term: 1, agreed: true });
 });
 
+test("a line that is not valid JSON leaves its test not judged", () => {
+  const invalid = TRACE.replace(/true}}\n$/, "True}}\n");
+  const { tests, torn, skipped } = readTrace(invalid);
+  assert.deepEqual([tests[0].outcome, torn, skipped.malformed], ["notJudged", 0, 1]);
+  assert.match(tests[0].notJudged, /^line 4 is not valid JSON/);
+  assert.match(thrown(() => readTrace(TRACE.replaceAll("true", "True"))).message, /^line 2 is not valid JSON/);
+});
+
 test("bytes are read as text is, also gzipped", () => {
   assert.deepEqual(readTrace(new Uint8Array(gzipSync(TRACE))), readTrace(TRACE));
 });

@@ -10,7 +10,7 @@ export interface Trace {
   torn: number;
   /** The numbers of complete lines and of tests that were skipped, by reason. */
   skipped: {
-    /** Lines with a missing or invalid field. */
+    /** Lines that are not valid JSON, or have a missing or invalid field. Their test is not judged, unless it is wrong. */
     malformed: number;
     /** Lines with an unknown `event`. */
     unknownEvents: number;

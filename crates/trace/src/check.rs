@@ -93,6 +93,8 @@ impl Test {
             judgement.add_faults(applies::conflicting_commands(self));
             if let Some(Unread::Rpc { name, fields }) = &self.unread {
                 self.judge_other_rpc(name, fields, &mut judgement, pause).await;
+            }
+            if matches!(self.unread, Some(Unread::Rpc { .. } | Unread::NoEntries)) {
                 judgement.add_faults(double_votes::check(self));
             }
             judgement.select_first_fault(self);

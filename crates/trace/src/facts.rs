@@ -166,6 +166,11 @@ impl<'a> Facts<'a> {
         self.recorded_starts.get(&(server, time)).copied()
     }
 
+    /// Returns whether the trace shows that all servers share the counter of the calls, and so a clock.
+    pub(crate) fn shares_counter(&self) -> bool {
+        self.is_numbered && uncounted_senders(self.test, self.members).is_empty()
+    }
+
     /// Returns whether any server requests votes in `term`.
     pub(crate) fn has_election(&self, term: Term) -> bool {
         self.members.iter().any(|candidate| self.elections.contains(&(candidate, term)))

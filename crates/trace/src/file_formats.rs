@@ -1,5 +1,7 @@
 //! Turns the bytes of a file into lines of text and JSON values.
 
+pub(crate) mod broken_json;
+pub(crate) mod canonical_json;
 mod gzip;
 #[allow(missing_docs, reason = "its items are hidden from the documentation")]
 pub(crate) mod json;

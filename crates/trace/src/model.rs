@@ -28,5 +28,5 @@ pub use lab_report::LabReport;
 pub(crate) use server_state::SavedList;
 pub use server_state::{Condition, SavedState, ServerState};
 pub use snapshot_fault::SnapshotFault;
-pub use trace::{Skipped, Test, Trace, Unread};
+pub use trace::{LineProblem, Skipped, Test, Trace, Unread, UnreadableLine};
 pub use verdict::{DependentStep, Earlier, Fault, FaultPlace, Judgement, Loss, LossKind, Verdict};

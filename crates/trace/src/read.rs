@@ -1,6 +1,7 @@
 //! Entry points that decode a file and parse it into tests and events.
 
 mod calls;
+mod commands;
 mod etcd;
 mod event_details;
 mod failure_messages;
@@ -16,15 +17,17 @@ mod skipped;
 mod steps;
 pub(crate) mod test_output;
 mod unjudgeable;
+mod unreadable_lines;
 
 use crate::cooperative_yield::{Pause, block_on};
+use crate::file_formats::broken_json::{Breakage, find_breakage};
 use crate::file_formats::json::{self, Json};
 use crate::file_formats::json_scan::scan_objects;
 use crate::file_formats::packed_lists::PackedLists;
 use crate::file_formats::{decode, plain_text};
 use crate::infer_rpcs::clock::{Clock, time_of};
 use crate::infer_rpcs::time_units::Timestamps;
-use crate::model::{Event, EventKind, Trace, Unread};
+use crate::model::{Event, EventKind, LineProblem, Trace, Unread, UnreadableLine};
 use crate::split::groups::Groups;
 use crate::split::runs::RunFilter;
 use crate::split::test_endings::mark_missing_ends;
@@ -37,11 +40,12 @@ use run_state::Run;
 use sampler::{Boundaries, Sampler};
 use saved_state::SavedStates;
 use server_ids::NameStyle;
-use skipped::{has_unreadable_field, resembles_trace_line};
+use skipped::{has_keys_of_trace_line, has_unreadable_field, resembles_trace_line};
 use std::collections::BTreeSet;
 use std::mem;
 use test_output::notes::Notes;
 use unjudgeable::unjudgeable_reason;
+use unreadable_lines::assign_unreadable_lines;
 
 /// Maximum number of lines of a trace that are read.
 pub const MAX_TRACE_LINES: usize = 1_000_000;
@@ -58,6 +62,8 @@ pub enum Unreadable {
     NoTrace,
     /// The file contains no trace event, but NUL: it is binary data, or UTF-16 without a byte-order mark.
     NotText,
+    /// The file contains no trace event, but trace lines that cannot be read. This is the first.
+    Line(UnreadableLine),
 }
 
 impl Trace {
@@ -113,20 +119,20 @@ impl Trace {
         let text = if exceeded.is_some() { &text[..length] } else { text };
         let truncated_at = exceeded.map(|_| lines);
         let mut trace = read_lines(text, lines, truncated_at, pause).await;
-        if trace.is_none()
+        if trace.is_err()
             && let Some(joined) = json::join_multiline_objects(text)
         {
             trace = read_lines(&joined, lines, truncated_at, pause).await;
         }
-        trace.ok_or_else(|| match exceeded {
+        trace.map_err(|line| match exceeded {
             Some(limit) => limit,
             None if text.contains(&0) => Unreadable::NotText,
-            None => Unreadable::NoTrace,
+            None => line.map_or(Unreadable::NoTrace, Unreadable::Line),
         })
     }
 }
 
-/// Parses `bytes`, which has `lines` lines. Returns `None` if there is no event.
+/// Parses `bytes`, which has `lines` lines. If there is no event, returns the first unreadable trace line, if any.
 ///
 /// The etcd format is tried last.
 async fn read_lines(
@@ -134,23 +140,24 @@ async fn read_lines(
     lines: usize,
     truncated_at: Option<usize>,
     pause: &mut impl Pause,
-) -> Option<Trace> {
+) -> Result<Trace, Option<UnreadableLine>> {
     let mut read = async |boundaries| read_calls(bytes, lines, truncated_at, boundaries, pause).await;
-    let (mut trace, has_inferred_fields) = read(Boundaries::Lines(Vec::new())).await;
+    let Reading { mut trace, has_inferred_fields, first_unreadable } =
+        read(Boundaries::Lines(Vec::new())).await;
     // Fields are inferred by comparing the calls of one test, but only understood calls show where an unmarked test
     // begins. So find those places first, and then infer the fields again.
     if has_inferred_fields && trace.tests.iter().all(|test| test.end.is_none()) {
         let starts = match trace.unknown.is_empty() {
             true => later_starts(&trace),
-            false => later_starts(&read(Boundaries::Anywhere).await.0),
+            false => later_starts(&read(Boundaries::Anywhere).await.trace),
         };
         if !starts.is_empty() {
-            (trace, _) = read(Boundaries::Lines(starts)).await;
+            trace = read(Boundaries::Lines(starts)).await.trace;
         }
     }
     let has_events = |trace: &Trace| trace.tests.iter().any(|test| !test.events.is_empty());
     if has_events(&trace) {
-        return Some(trace);
+        return Ok(trace);
     }
     let mut etcd_reader = etcd::EtcdReader::default();
     for (line, number) in bytes.split(|byte| *byte == b'\n').zip(1..) {
@@ -159,7 +166,15 @@ async fn read_lines(
     }
     let mut trace = Trace { truncated_at, ..etcd_reader.finish() };
     mark_missing_ends(&mut trace.tests, false, truncated_at.is_some());
-    Some(trace).filter(has_events)
+    if has_events(&trace) { Ok(trace) } else { Err(first_unreadable) }
+}
+
+/// The result of [`read_calls`].
+struct Reading {
+    trace: Trace,
+    has_inferred_fields: bool,
+    /// The first malformed line, or else the first that is cut off.
+    first_unreadable: Option<UnreadableLine>,
 }
 
 /// Returns the sorted line numbers at which another test than the first begins, or may begin.
@@ -169,7 +184,7 @@ fn later_starts(trace: &Trace) -> Vec<usize> {
     Vec::from_iter(BTreeSet::from_iter(certain.chain(possible)))
 }
 
-/// Parses `bytes` in this project's format. Also returns whether the fields had to be inferred.
+/// Parses `bytes` in this project's format.
 ///
 /// The first pass assumes the field names of Figure 2 and the default clock. If either assumption fails, the
 /// names and the clock are inferred and the text is parsed again.
@@ -179,7 +194,7 @@ async fn read_calls(
     truncated_at: Option<usize>,
     boundaries: Boundaries,
     pause: &mut impl Pause,
-) -> (Trace, bool) {
+) -> Reading {
     let runs = RunFilter::new(bytes);
     let mut reader = Reader::new(CallParser::default(), Clock::default(), runs.clone());
     reader.read_all(bytes, lines, pause).await;
@@ -204,7 +219,8 @@ async fn read_calls(
         reader.read_all(bytes, lines, pause).await;
     }
     reader.trace.truncated_at = truncated_at;
-    (reader.finish(), needs_inference)
+    let first_unreadable = reader.malformed_lines.first().copied().or(reader.first_cut_off);
+    Reading { trace: reader.finish(), has_inferred_fields: needs_inference, first_unreadable }
 }
 
 /// The parsed contents of a file: a trace, or test output without one.
@@ -234,9 +250,12 @@ impl File {
     pub async fn read_in_pieces(bytes: &[u8], pause: &mut impl Pause) -> Result<File, Unreadable> {
         let (bytes, is_too_large) = decode(bytes, pause).await;
         match Trace::read_in_pieces(&bytes, is_too_large, pause).await {
-            Err(error @ (Unreadable::NoTrace | Unreadable::NotText)) => {
-                Notes::read(&bytes, pause).await.map(File::Notes).ok_or(error)
-            }
+            // A program's own JSON output may resemble a trace line that lacks a field.
+            Err(
+                error @ (Unreadable::NoTrace
+                | Unreadable::NotText
+                | Unreadable::Line(UnreadableLine { problem: LineProblem::Field, .. })),
+            ) => Notes::read(&bytes, pause).await.map(File::Notes).ok_or(error),
             trace => trace.map(File::Trace),
         }
     }
@@ -263,6 +282,11 @@ struct Reader {
     run_starts: Vec<usize>,
     /// Numbers of the torn lines.
     torn_lines: Vec<usize>,
+    /// The first trace line that is cut off.
+    first_cut_off: Option<UnreadableLine>,
+    malformed_lines: Vec<UnreadableLine>,
+    /// Line numbers of the `end` events.
+    end_lines: Vec<usize>,
     /// Numbers of the lines that apply a snapshot, or start a server whose snapshots are not recorded.
     snapshot_lines: BTreeSet<usize>,
 }
@@ -298,7 +322,7 @@ impl Reader {
     async fn read_all(&mut self, bytes: &[u8], line_count: usize, pause: &mut impl Pause) {
         let mut lists = PackedLists::default();
         for (line, number) in bytes.split(|byte| *byte == b'\n').zip(1..) {
-            self.read_line(&lists.expand(&plain_text(line)), number);
+            self.read_line(&plain_text(line), number, &mut lists);
             pause(number, line_count).await;
             if self.parser.needs_inference {
                 break;
@@ -306,22 +330,43 @@ impl Reader {
         }
     }
 
-    fn read_line(&mut self, line: &str, number: usize) {
+    fn read_line(&mut self, written: &str, number: usize, lists: &mut PackedLists) {
+        let line = &*lists.expand(written);
         let mut objects_read = 0;
         let torn = scan_objects(line, "t", is_candidate, |object| {
             objects_read += usize::from(self.read_or_count(object, number));
         });
-        if torn {
-            if !self.run.steps.add_torn(line, number) {
-                self.trace.torn += 1;
-                self.torn_lines.push(number);
-                self.run.note_torn_lines(&self.torn_lines);
+        let is_read = !torn && (objects_read > 0 || line.trim().is_empty());
+        if is_read || (torn && self.run.steps.add_torn(line, number)) {
+            return;
+        }
+        let breakage = find_breakage(written, has_keys_of_trace_line);
+        if breakage == Some(Breakage::Invalid) {
+            self.count_malformed(number, LineProblem::Syntax);
+            self.add_torn_line(number);
+        } else if torn {
+            self.trace.torn += 1;
+            self.add_torn_line(number);
+            if breakage.is_some() {
+                self.first_cut_off
+                    .get_or_insert(UnreadableLine { line: number, problem: LineProblem::CutOff });
             }
-        } else if objects_read == 0 && !line.trim().is_empty() {
+        } else {
             self.trace.other_lines += 1;
             self.switch_run(self.runs.latest, number);
             self.run.splitter.add_printed_line(line);
         }
+    }
+
+    /// Records that line number `line` may have been any event of any run.
+    fn add_torn_line(&mut self, line: usize) {
+        self.torn_lines.push(line);
+        self.run.note_torn_lines(&self.torn_lines);
+    }
+
+    fn count_malformed(&mut self, line: usize, problem: LineProblem) {
+        self.trace.skipped.malformed += 1;
+        self.malformed_lines.push(UnreadableLine { line, problem });
     }
 
     /// Reads `object`, or counts it as skipped. Returns `false` if it is other output of the program.
@@ -334,7 +379,14 @@ impl Reader {
         if self.read_object(object, line).is_some() {
             self.run.observe(object, line);
         } else if resembles_trace_line(object) {
-            self.trace.skipped.malformed += 1;
+            if object.get("t").is_some_and(|time| self.clock.parse(time).is_none()) {
+                self.count_malformed(line, LineProblem::Time);
+            } else if object.get("index").and_then(Json::as_i64).is_some_and(i64::is_negative) {
+                // The line is written correctly: some Rafts apply a no-op or an empty snapshot with index -1.
+                self.trace.skipped.malformed += 1;
+            } else {
+                self.count_malformed(line, LineProblem::Field);
+            }
             self.run.splitter.add_torn_line(line);
         } else if object.get("event").is_some() {
             self.trace.skipped.unknown_events += 1;
@@ -392,6 +444,7 @@ impl Reader {
                 return Some(());
             }
             "end" => {
+                self.end_lines.push(line);
                 self.run.steps.add_report(object, line);
                 self.run.splitter.end(time, object.get("failed").and_then(Json::as_bool));
                 return Some(());
@@ -426,7 +479,7 @@ impl Reader {
             "apply" => EventKind::Apply {
                 server,
                 index: object.get("index")?.as_u64()?,
-                command: command(object.field("command")?.raw),
+                command: command(&self.parser.commands.text_of(object.field("command")?)),
             },
             _ => return None,
         };
@@ -459,6 +512,7 @@ impl Reader {
             self.trace.tests.drain(..).flat_map(|test| self.groups.split(test, &mut self.trace.skipped));
         self.trace.tests = groups.collect();
         self.trace.tests.iter_mut().for_each(|test| self.parser.missing_senders.resolve(test));
+        assign_unreadable_lines(&mut self.trace.tests, &self.malformed_lines, &self.end_lines);
         self.parser.reply_indexes.assign(&mut self.trace.tests);
         for test in &mut self.trace.tests {
             test.blur = self.clock.blur();

@@ -7,7 +7,8 @@ use crate::page::common::chunks::fetched_with;
 use crate::page::common::dom::{site_file, style_sheet};
 use crate::page::common::message::imports::ParsedFile;
 use js_sys::{Date, Uint8Array};
-use raftglass_run::share::is_foreign;
+use raftglass_run::share::{is_foreign, resembles_script};
+use raftglass_text::traces::not_read;
 use raftglass_trace::{File, Judgement, MAX_TRACE_BYTES, Unreadable};
 use raftglass_view::traces::oversized_file_error;
 use std::cell::Cell;
@@ -67,6 +68,8 @@ fn read(
             }
             Some(Err(Unreadable::NoTrace)) if is_foreign(&bytes) => ParsedFile::UnknownFormat,
             Some(Err(Unreadable::NoTrace | Unreadable::NotText)) => ParsedFile::NotATrace,
+            Some(Err(Unreadable::Line(_))) if resembles_script(&bytes) => ParsedFile::NotATrace,
+            Some(Err(error @ Unreadable::Line(_))) => ParsedFile::Unreadable(not_read(error)),
             Some(Err(error)) => ParsedFile::Unreadable(oversized_file_error(&name, &bytes, error)),
         }
     })

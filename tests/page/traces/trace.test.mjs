@@ -173,6 +173,22 @@ test("what comes with traces and is none is shown as it is, and other files are 
   await cluster.until(({ servers }) => servers.length === 4, "the servers of a script");
 });
 
+test("the verdicts on unreadable lines, lost state and early applies are those of the CLI", async (t) => {
+  const { page } = await openCluster(t, { query: "?paused&seed=163" });
+  const drop = (name) => dropTrace(page, readFileSync(new URL(`../../fixtures/traces/${name}.jsonl`, import.meta.url)));
+  await drop("invalid-json");
+  await page.getByRole("alert").filter({ hasText: "This trace cannot be read: line 1 is not valid JSON" }).waitFor();
+  for (const [name, verdict] of [
+    ["invalid-json-in-one-line", /line 2 is not valid JSON/i],
+    ["lost-state", /from line 16, the servers have none of their earlier state/i],
+    ["apply-first", /^S0 applies entry 1, but it cannot know/],
+    ["key-order", /nothing wrong in 12 events/i],
+  ]) {
+    await drop(name);
+    await opened(page).getByText(verdict).first().waitFor();
+  }
+});
+
 test("a printed log opens at its first failure, with a lane for each server", async (t) => {
   const { page } = await openCluster(t, { query: "?paused&seed=163" });
   // The program prints its term first.

@@ -2,7 +2,9 @@
 
 use super::{finding, too_many_servers};
 use crate::{Label, Sentence};
-use raftglass_trace::{FieldForm, Judgement, SkipReason, Test, Trace, UnclearField, Unread};
+use raftglass_trace::{
+    FieldForm, Judgement, LineProblem, SkipReason, Test, Trace, UnclearField, Unread, UnreadableLine,
+};
 
 const NOTHING_JUDGED: Label =
     label!("no reply in this test can be judged: the trace lacks the earlier events");
@@ -19,6 +21,10 @@ pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<S
     }
     if test.has_too_many_servers {
         return Some(too_many_servers());
+    }
+    // The other reasons may follow from that line.
+    if let Some(line) = test.unreadable_line {
+        return Some(unreadable_line(line));
     }
     let nothing = (judgement.judged == 0).then(|| NOTHING_JUDGED.to_string());
     let doubt = || {
@@ -42,9 +48,41 @@ pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<S
         }));
         (sentences.len() > 1).then(|| sentences.join(" "))
     };
+    let inferred = || test.ambiguity.inferred_start.map(inferred_start);
     let truncated = || test.truncated.then(|| TRUNCATED.to_string());
     let unread = test.unread.as_ref().map(|why| unreadable_reason(trace, test, judgement, why));
-    unread.or_else(guessed).or(nothing).or_else(doubt).or_else(truncated)
+    unread.or_else(guessed).or(nothing).or_else(doubt).or_else(inferred).or_else(truncated)
+}
+
+/// Explains why a trace line cannot be read, and how to fix it.
+pub(super) fn unreadable_line(UnreadableLine { line, problem }: UnreadableLine) -> String {
+    match problem {
+        LineProblem::Syntax => t!(
+            "line {line} is not valid JSON, which needs double quotes, and true, false and null in lower case. Write \
+             the trace with a JSON library",
+            line
+        ),
+        LineProblem::Time => {
+            t!(
+                "line {line} has an invalid time. Write t as a Unix time in microseconds, or as an ISO date",
+                line
+            )
+        }
+        LineProblem::Field => {
+            t!("line {line} has a missing or invalid field (see docs/reference/trace-format.md)", line)
+        }
+        LineProblem::CutOff => {
+            t!("line {line} ends before its JSON object does. Write the trace with a JSON library", line)
+        }
+    }
+}
+
+fn inferred_start(line: usize) -> String {
+    t!(
+        "from line {line}, the servers have none of their earlier state: either a new test begins, or they have lost it. \
+         To be sure, write test and end lines",
+        line
+    )
 }
 
 /// Explains why the suspected fault in `line` is not proven, and how to settle that.
@@ -149,6 +187,11 @@ fn unreadable_reason(trace: &Trace, test: &Test, judgement: &Judgement, why: &Un
         Unread::NoAnswer => t!(
             "this test has no server replies, so nothing can be judged. Rebuild your server program with the hook: in \
              the lab since 2026, make RUN=\"-run 3B\" raft1 builds it and runs the test"
+        )
+        .to_owned(),
+        Unread::NoEntries => t!(
+            "prevLogIndex grows, but no AppendEntries has any entries. Record them as a list in \"entries\". If the logs \
+             are empty, prevLogIndex must be 0"
         )
         .to_owned(),
         Unread::MixedNames => t!(

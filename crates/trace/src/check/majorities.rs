@@ -1,7 +1,7 @@
 //! Decides whether a trace proves that an applied entry had not reached a majority. Times are in microseconds.
 //!
-//! The times only select the applies to examine. The proof compares no two servers' clocks: a lost call has its send
-//! time from its sender's clock, so it shows which call numbers were given out after that server's apply.
+//! The times only select the applies to examine. The proof compares no two servers' clocks: a call's send time is
+//! from its sender's clock, so it shows which call numbers were given out after that server's apply.
 
 use super::majority_bound::MajorityBound;
 use crate::facts::Facts;
@@ -19,8 +19,8 @@ pub(super) struct Majorities<'a> {
     by_number: MajorityBound,
     /// Send time of the last of the [`counted_calls`]. A call that is missing after it leaves no gap in the numbers.
     complete_until: u64,
-    /// The numbers of the lost calls among the [`counted_calls`], by sender and send time.
-    lost_calls: BTreeMap<(ServerId, u64), u64>,
+    /// The numbers of the [`counted_calls`] whose send time is recorded, by sender and that time.
+    dated_calls: BTreeMap<(ServerId, u64), u64>,
     /// See [`latest_times`].
     latest_times: BTreeMap<u64, u64>,
     /// The members to which no recorded call is addressed.
@@ -41,14 +41,20 @@ impl<'a> Majorities<'a> {
             by_time.add_declared_commit(call, call.sent.saturating_add(1));
         }
         let counted = counted_calls(facts);
-        let lost = counted.iter().filter(|call| call.handled().is_none());
+        let shares_counter = facts.shares_counter();
+        // A handled call needs a travel time, which only servers on one machine can measure exactly.
+        let dated = counted
+            .iter()
+            .filter(|(event, call)| call.handled().is_none() || (shares_counter && call.sent < event.time));
         Majorities {
             facts,
             by_time,
             by_line: MajorityBound::of(facts, |event, _| event.line as u64),
             by_number: MajorityBound::of(facts, |_, call| call.number.unwrap_or(0)),
-            complete_until: counted.iter().map(|call| call.sent).max().unwrap_or(0),
-            lost_calls: lost.filter_map(|call| Some(((call.sender()?, call.sent), call.number?))).collect(),
+            complete_until: counted.iter().map(|(_, call)| call.sent).max().unwrap_or(0),
+            dated_calls: dated
+                .filter_map(|(_, call)| Some(((call.sender()?, call.sent), call.number?)))
+                .collect(),
             latest_times: latest_times(facts),
             never_called: never_called(facts),
             repeats_numbers: repeats_numbers(facts),
@@ -57,7 +63,8 @@ impl<'a> Majorities<'a> {
 
     /// Returns whether `server` may know at `time` that `index` is on a majority.
     pub(super) fn may_have(&self, server: ServerId, index: u64, time: u64) -> bool {
-        self.facts.members.majority() <= 1 || self.by_time.allows(server, index, time)
+        let is_initial = self.facts.bootstrap.as_ref().is_some_and(|log| index <= log.last_index().0);
+        is_initial || self.facts.members.majority() <= 1 || self.by_time.allows(server, index, time)
     }
 
     /// Returns why a majority may have `index` when `server` applies it in `event`, although the recorded calls and
@@ -96,10 +103,10 @@ impl<'a> Majorities<'a> {
         self.facts.hidden_call(0, self.latest_times.get(&later_number).copied().unwrap_or(u64::MAX))
     }
 
-    /// Returns the number of the first lost call that `server` sent after `time`, by its own clock.
+    /// Returns the number of the first call that `server` sent after `time`, by its own clock.
     fn number_after(&self, server: ServerId, time: u64) -> Option<u64> {
         let later = time.checked_add(self.facts.test.blur)?.checked_add(1)?;
-        self.lost_calls.range((server, later)..=(server, u64::MAX)).next().map(|(_, number)| *number)
+        self.dated_calls.range((server, later)..=(server, u64::MAX)).next().map(|(_, number)| *number)
     }
 }
 
@@ -107,14 +114,14 @@ impl<'a> Majorities<'a> {
 ///
 /// A term without a recorded election may have a leader whose calls are not counted, so only the terms before it
 /// are considered.
-fn counted_calls<'a>(facts: &Facts<'a>) -> Vec<&'a Call> {
+fn counted_calls<'a>(facts: &Facts<'a>) -> Vec<(&'a Event, &'a Call)> {
     let mut unrecorded = facts.elections.iter().map(|(_, term)| *term).min().unwrap_or_default().max(Term(1));
     while facts.has_election(unrecorded) && unrecorded.0 < u64::MAX {
         unrecorded.0 += 1;
     }
     let calls =
         facts.test.messages().filter(|(_, call, message)| call.number.is_some() && message.term < unrecorded);
-    calls.map(|(_, call, _)| call).collect()
+    calls.map(|(event_index, call, _)| (&facts.test.events[event_index], call)).collect()
 }
 
 /// Returns, for each call number, the latest time at which a call up to that number was sent, by any clock.

@@ -66,6 +66,8 @@ impl Test {
     #[must_use]
     pub fn is_inconclusive(&self, judgement: &Judgement) -> bool {
         let is_open = self.unread.is_some()
+            || self.unreadable_line.is_some()
+            || self.ambiguity.inferred_start.is_some()
             || self.truncated
             || self.has_too_many_servers
             || judgement.judged == 0

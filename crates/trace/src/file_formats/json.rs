@@ -25,7 +25,7 @@ pub enum Json<'a> {
 pub struct Field<'a> {
     pub name: Cow<'a, str>,
     pub value: Json<'a>,
-    /// The value's source text. Commands are compared by this text and never interpreted.
+    /// The value's source text.
     pub raw: &'a str,
 }
 

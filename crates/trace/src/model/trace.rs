@@ -30,7 +30,7 @@ pub struct Trace {
     /// Offset that was added to the indexes in requests so that the first entry is 1, as in the paper: 1 if the
     /// program counts from 0, and −1 if it counts from 2. It is 0 if the tests differ in their numbering.
     pub index_offset: i64,
-    /// Number of lines with a trace object that is truncated or is not valid JSON.
+    /// Number of lines with a trace object that is cut off.
     pub torn: usize,
     /// The other trace lines that were skipped.
     pub skipped: Skipped,
@@ -46,7 +46,7 @@ pub struct Trace {
 /// as several lines.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Skipped {
-    /// Lines with a missing or invalid field. They also count in [`Test::torn`].
+    /// Lines that are not valid JSON, or have a missing or invalid field. They also count in [`Test::torn`].
     pub malformed: usize,
     /// Lines with an unknown `event`.
     pub unknown_events: usize,
@@ -58,6 +58,28 @@ pub struct Skipped {
     pub steps: usize,
     /// Tests, or phases of a test, without any event.
     pub empty_tests: usize,
+}
+
+/// A trace line that cannot be read.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct UnreadableLine {
+    /// Line number in the file, from 1.
+    pub line: usize,
+    /// The reason.
+    pub problem: LineProblem,
+}
+
+/// The reason why a trace line cannot be read.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum LineProblem {
+    /// The line is not valid JSON.
+    Syntax,
+    /// The field `t` is not a time.
+    Time,
+    /// A field is missing or invalid.
+    Field,
+    /// The line is cut off. A crash can cause that, so it is an error only in a file without any event.
+    CutOff,
 }
 
 /// One test in a trace: the events of one cluster, from its first start.
@@ -84,6 +106,8 @@ pub struct Test {
     pub torn: usize,
     /// The line numbers of those lines, in ascending order. A group has only the first between two of its events.
     pub torn_lines: Vec<usize>,
+    /// The first malformed line that may belong to the test, which then cannot be judged correct.
+    pub unreadable_line: Option<UnreadableLine>,
     /// The contents of the disk at each save or start that records them, with the event index, in ascending
     /// order. They are `None` if they cannot be read.
     pub saved: Vec<(usize, Option<SavedState>)>,
@@ -140,6 +164,8 @@ pub enum Unread {
         /// The names of the fields of its arguments and its reply.
         fields: Vec<String>,
     },
+    /// The logs grow, although no request has entries in a form that is understood.
+    NoEntries,
     /// Servers are named differently as receivers and as senders, so the two cannot be matched.
     MixedNames,
     /// The first RequestVote has term 0, whereas by Figure 2 the first election is in term 1.
@@ -179,7 +205,8 @@ impl Test {
     /// Returns whether the test passed although its servers, which ran with the hook, sent no message.
     #[must_use]
     pub fn passed_without_messages(&self) -> bool {
-        self.failed == Some(false) && self.torn == 0 && self.calls().next().is_none() && self.has_starts()
+        let is_intact = self.torn == 0 && self.unreadable_line.is_none();
+        self.failed == Some(false) && is_intact && self.calls().next().is_none() && self.has_starts()
     }
 
     /// Returns the RequestVote and AppendEntries requests, each with its event index and its call. Those that a

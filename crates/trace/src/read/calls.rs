@@ -1,5 +1,6 @@
 //! Converts JSON objects to calls, using the field names and conventions of the traced implementation.
 
+use super::commands::CommandSpellings;
 use super::recent_entries::RecentEntries;
 use super::server_ids::{NameStyle, ServerIds};
 use crate::file_formats::json::{Field, Json};
@@ -73,6 +74,7 @@ pub(crate) struct CallParser {
     /// Styles (number or kind of text) of the senders' names, from `candidateId` and `leaderId`.
     sender_styles: BTreeSet<NameStyle>,
     recent_entries: RecentEntries,
+    pub(super) commands: CommandSpellings,
 }
 
 struct ParsedRequest {
@@ -448,10 +450,10 @@ impl CallParser {
         Some(match commands.as_slice() {
             [] => Entry::noop(term),
             [one] if one.value == Json::Null => Entry::noop(term),
-            [one] => Entry::command(term, command(one.raw)),
+            [one] => Entry::command(term, command(&self.commands.text_of(one))),
             all => Entry::command(
                 term,
-                command(&all.iter().map(|field| field.raw).collect::<Vec<_>>().join(" ")),
+                command(&all.iter().map(|field| self.commands.text_of(field)).collect::<Vec<_>>().join(" ")),
             ),
         })
     }

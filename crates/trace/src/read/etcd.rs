@@ -5,12 +5,13 @@
 
 use super::server_ids::ServerIds;
 use super::test_output::line_attribution;
+use crate::file_formats::broken_json::{Breakage, find_breakage};
 use crate::file_formats::json::Json;
 use crate::file_formats::json_scan::scan_objects;
 use crate::infer_rpcs::clock::Clock;
 use crate::model::{
-    Call, Condition, Event, EventKind, Outcome, Reply, Request, ServerState, Skipped, Test, Trace, Unread,
-    last_entry_id,
+    Call, Condition, Event, EventKind, LineProblem, Outcome, Reply, Request, ServerState, Skipped, Test,
+    Trace, Unread, UnreadableLine, last_entry_id,
 };
 use raftglass_raft::{Body, Entries, Entry, EntryId, Index, Log, Message, ServerId, Term};
 use std::collections::{BTreeMap, VecDeque};
@@ -82,8 +83,12 @@ impl EtcdReader {
                 |object| steps_read += usize::from(self.read_object(object, number)),
             )
         {
-            self.torn += 1;
-            self.add_torn_line(number);
+            if find_breakage(line, |keys| keys.get("event").is_some()) == Some(Breakage::Invalid) {
+                self.add_malformed_line(number, LineProblem::Syntax);
+            } else {
+                self.torn += 1;
+                self.add_torn_line(number);
+            }
         } else if steps_read == 0 && !line.trim().is_empty() {
             self.other_lines += 1;
         }
@@ -98,13 +103,18 @@ impl EtcdReader {
             let kind = event.get("msg").and_then(|message| message.get("type")?.as_str());
             match kind.map(|kind| kind.trim_end_matches("Resp")) {
                 None | Some("MsgVote" | "MsgHeartbeat" | "MsgApp" | "MsgSnap") => {
-                    self.skipped.malformed += 1;
-                    self.add_torn_line(line);
+                    self.add_malformed_line(line, LineProblem::Field);
                 }
                 Some(_) => self.skipped.unknown_events += 1,
             }
         }
         true
+    }
+
+    fn add_malformed_line(&mut self, line: usize, problem: LineProblem) {
+        self.skipped.malformed += 1;
+        self.test.unreadable_line.get_or_insert(UnreadableLine { line, problem });
+        self.add_torn_line(line);
     }
 
     /// Records a truncated or malformed line as a possibly missing call.

@@ -1,5 +1,6 @@
 //! Tells malformed trace lines from other JSON output of the program.
 
+use crate::file_formats::broken_json::Keys;
 use crate::file_formats::json::Json;
 use crate::infer_rpcs::clock::parse_duration;
 
@@ -14,6 +15,16 @@ pub(crate) fn resembles_trace_line(object: &Json<'_>) -> bool {
         Some(event) => may_be_known_event(event) && has_any(&["t", "at", "name", "failed"]),
         None => has_any(&["rpc", "args", "late"]) && has_any(&["at", "n", "lost"]),
     }
+}
+
+/// Returns whether an object that does not parse is meant as a call or a known event. Programs also print their own
+/// structs in braces, so this needs more `keys` than [`resembles_trace_line`].
+pub(crate) fn has_keys_of_trace_line(keys: &Keys<'_>) -> bool {
+    let has_any = |names: &[&str]| names.iter().any(|name| keys.get(name).is_some());
+    let is_call = has_any(&["rpc"]) && has_any(&["at", "lost"]) && has_any(&["t", "args"]);
+    let is_event = keys.get("event").is_some_and(|event| EVENTS.contains(&event));
+    let is_late_reply = has_any(&["late"]) && has_any(&["n"]);
+    is_call || (has_any(&["t"]) && (is_event || is_late_reply))
 }
 
 /// Returns whether a field of a call's line has a value of the wrong type, which must not count as an omitted one.

@@ -2,7 +2,7 @@
 
 use crate::infer_rpcs::rpc_and_field_names::{RpcKind, rpc_kind};
 use crate::infer_rpcs::rpc_kinds::is_stateless_rpc;
-use crate::model::{Request, Test, Unread};
+use crate::model::{EventKind, Request, Test, Unread};
 use raftglass_raft::{Body, EntryId, Index, Message, Term};
 use std::collections::BTreeMap;
 
@@ -15,7 +15,7 @@ pub(crate) fn unjudgeable_reason(
 ) -> Option<Unread> {
     let (mut votes, mut appends, mut entries) = (0, 0, 0);
     let mut unparsed_calls: BTreeMap<&String, usize> = BTreeMap::new();
-    let (mut is_answered, mut had_empty_log, mut log_grew) = (false, false, false);
+    let (mut is_answered, mut had_empty_log, mut names_entry) = (false, false, false);
     let has_later_term = test.messages().any(|(.., message)| message.term > Term::ZERO);
     for (_, call) in test.calls().filter(|(_, call)| call.handled().is_some()) {
         is_answered = true;
@@ -36,7 +36,7 @@ pub(crate) fn unjudgeable_reason(
             }
             Request::Message(_) => {
                 appends += 1;
-                log_grew |= call.prev_log().is_some_and(|prev| prev.index > Index::ZERO);
+                names_entry |= call.prev_log().is_some_and(|prev| prev.index > Index::ZERO);
                 entries += usize::from(call.has_entries());
             }
             // If the receiver is unknown, the fields are not necessarily the problem.
@@ -52,8 +52,8 @@ pub(crate) fn unjudgeable_reason(
     let unanswered = test.calls().filter(|(_, call)| call.delivered_after.is_some());
     entries += unanswered.filter(|(_, call)| call.last_entry() != call.prev_log()).count();
     // Logs grew although no request carried entries, so the entries were not recognized.
-    if had_empty_log && log_grew && entries == 0 && unparsed_calls.is_empty() {
-        return Some(Unread::Rpc { name: "AppendEntries".to_owned(), fields: Vec::new() });
+    if had_empty_log && names_entry && entries == 0 && unparsed_calls.is_empty() && shows_entry(test) {
+        return Some(Unread::NoEntries);
     }
     let fields = |name: &String| unknown.get(name).cloned().unwrap_or_default();
     // A minority of unparsed calls is tolerated, unless no parsed AppendEntries carries entries.
@@ -71,4 +71,16 @@ pub(crate) fn unjudgeable_reason(
     let (name, _) =
         unparsed_calls.into_iter().filter(is_essential).min_by_key(|(name, _)| is_unknown(name))?;
     Some(Unread::Rpc { name: name.clone(), fields: fields(name) })
+}
+
+/// Returns whether anything but a rejected `prevLogIndex`, which may be off by one, shows that a log has an entry.
+fn shows_entry(test: &Test) -> bool {
+    let in_requests = test.messages().any(|(_, call, message)| match &message.body {
+        Body::RequestVote { last_log } => last_log.index > Index::ZERO,
+        Body::AppendEntries { prev_log, leader_commit, .. } => {
+            *leader_commit > Index::ZERO || (prev_log.index > Index::ZERO && call.is_accepted())
+        }
+        _ => false,
+    });
+    in_requests || test.events.iter().any(|event| matches!(event.what, EventKind::Apply { .. }))
 }

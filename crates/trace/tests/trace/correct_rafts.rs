@@ -128,6 +128,7 @@ fn the_judge_accuses_no_correct_raft() {
         let mut all = lines.iter().filter(|line| is_reply(line)).count();
         let mut judged = 0;
         for test in &trace.tests {
+            assert_eq!(test.unreadable_line, None, "seed {seed}");
             let judgement = test.judge();
             if scenario.records_everything() {
                 intact += 1;
@@ -184,7 +185,7 @@ fn a_leader_that_applies_alone_is_found() {
         let mut unchecked = judgement.coverage.unchecked_by(Check::Applies);
         let is_named = unchecked.any(|item| item.line == Some(test.events[apply].line));
         assert!(is_found || is_named, "seed {seed}: {:?}", judgement.fault());
-        // Clock offsets could explain an apply whose entry reaches a majority before the leader loses a call.
+        // An apply is not proven early if the request that gives it a majority was already sent.
         found += usize::from(matches!(judgement.fault(), Some((_, Fault::AppliedEarly { .. }))));
         all += 1;
     });

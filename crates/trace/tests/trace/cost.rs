@@ -106,7 +106,7 @@ fn groups_with_gaps(groups: u64) -> String {
 
 #[test]
 fn many_groups_with_gaps_cost_linearly() {
-    assert_linear(400, TestOutcome::Ok, groups_with_gaps);
+    assert_linear(400, TestOutcome::NotJudged, groups_with_gaps);
 }
 
 #[test]

@@ -107,7 +107,10 @@ fn entries_in_another_form_than_a_list_leave_the_test_unjudged() {
             .replace("\"PrevLogIndex\":0,\"PrevLogTerm\":0", "\"PrevLogIndex\":2,\"PrevLogTerm\":1");
         let trace = Trace::read(text.as_bytes()).unwrap();
         let test = &trace.tests[0];
-        assert!(matches!(&test.unread, Some(Unread::Rpc { name, .. }) if name == "AppendEntries"), "{text}");
+        match &test.unread {
+            Some(Unread::Rpc { name, .. }) => assert_eq!(name, "AppendEntries"),
+            unread => assert_eq!((name, unread), ("Batch", &Some(Unread::NoEntries)), "{text}"),
+        }
         assert_eq!(test.judge().first, None);
     }
 }

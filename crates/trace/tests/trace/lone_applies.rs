@@ -59,6 +59,28 @@ fn a_later_majority_does_not_excuse_an_apply() {
 }
 
 #[test]
+fn a_leader_must_not_apply_before_it_sends() {
+    let mut lines = TraceBuilder::elected("nothing is lost");
+    lines.apply(0, 1, "1");
+    let line = lines.count();
+    (1..3).for_each(|follower| lines.append((0, follower, 1), (0, 0), &[1], 0, (1, true)));
+    assert_wrong(&lines.text, line);
+    // Without travel times, the requests have only the times of their receivers.
+    assert_not_accused(&lines.text.replace(r#""way":100,"#, ""), &[SkipReason::SeveralClocks]);
+    assert_not_accused(&without_numbers(&lines.text), &[SkipReason::Unnumbered]);
+}
+
+#[test]
+fn an_initial_entry_needs_no_request() {
+    let mut lines = TraceBuilder::new("bootstrap");
+    lines.text = lines.text.replace(r#""start""#, r#""start","state":[]"#);
+    (1..3).for_each(|server| lines.vote(0, server, 2, (1, 1), (2, true)));
+    lines.apply(0, 1, "1");
+    lines.append((0, 1, 2), (1, 1), &[], 1, (2, true));
+    assert_not_accused(&lines.text, &[]);
+}
+
+#[test]
 fn a_rejection_is_no_copy() {
     let mut lines = TraceBuilder::elected("deposed");
     heartbeat(&mut lines);
@@ -240,11 +262,15 @@ fn lines_may_be_sorted_by_clocks_with_offsets() {
         // The request precedes the apply, but the clock of its receiver is ahead.
         lines.apply(0, 1, "1");
         lines.append((0, 1, 1), (0, 0), &[1], 0, (1, true));
+        // A travel time from two clocks includes their offset.
+        lines.change_last(r#""way":100"#, r#""way":1500"#);
         if loses_a_request {
             lost(&mut lines, 2, "request");
         }
         heartbeat(&mut lines);
-        assert_not_accused(&lines.text, &[SkipReason::SeveralClocks]);
+        for text in [&lines.text, &lines.text.replace(r#""way":1500,"#, "")] {
+            assert_not_accused(text, &[SkipReason::SeveralClocks]);
+        }
     }
 }
 

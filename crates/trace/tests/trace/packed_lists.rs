@@ -82,6 +82,7 @@ fn a_lost_reply_does_not_hide_its_torn_handler() {
     let lost = packed(1, COPY).replace(r#""at""#, r#""lost":"reply","to""#);
     let trace = read(&[torn, lost, packed(2, ENTRY)].concat());
     assert_eq!((trace.torn, trace.tests[0].missing), (2, 1));
+    assert_eq!(trace.tests[0].unreadable_line, None);
 }
 
 #[test]

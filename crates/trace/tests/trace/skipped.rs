@@ -20,7 +20,8 @@ fn a_malformed_line_weakens_its_test_like_a_torn_one() {
         r#"{"t":1006000,"at":1,"args":{}}"#,
         r#"{"t":1006000,"n":1,"late":"very"}"#,
     ] {
-        let trace = read_after_election(line);
+        let mut trace = read_after_election(line);
+        trace.tests[0].unreadable_line = None;
         assert_eq!((trace.skipped.malformed, trace.other_lines), (1, 0), "{line}");
         assert_eq!(trace.tests, torn.tests, "{line}");
     }
@@ -50,4 +51,9 @@ fn damaged_lines_of_etcd_are_gaps() {
     let text = [start, &start.replace("term", "x"), &start[..50]].join("\n");
     let trace = Trace::read(text.as_bytes()).expect("a trace");
     assert_eq!((trace.skipped.malformed, trace.torn, trace.tests[0].gaps.len()), (1, 1, 2));
+    let first_unreadable =
+        |text: &str| Trace::read(text.as_bytes()).expect("a trace").tests[0].unreadable_line;
+    assert_eq!(first_unreadable(&text).map(|it| it.line), Some(2));
+    assert_eq!(first_unreadable(&[start, &start[..50]].join("\n")), None);
+    assert!(first_unreadable(&[start, &start.replace(":0,", ":None,")].join("\n")).is_some());
 }

@@ -1,7 +1,7 @@
 //! Tests of splitting a trace into tests, each with fresh servers.
 
 use super::builder::{TraceBuilder, without_numbers};
-use raftglass_trace::{Fault, Judgement, SkipReason, Trace};
+use raftglass_trace::{Fault, Judgement, SkipReason, TestOutcome, Trace};
 
 const END: &str = "{\"t\":1500000,\"event\":\"end\",\"failed\":false}\n";
 
@@ -97,6 +97,22 @@ fn runs_are_split_where_every_server_starts_again() {
             judgement.coverage.unchecked().iter().find(|item| item.reason == SkipReason::InferredStart);
         assert_eq!(split.and_then(|item| item.line), Some(run.lines().count() + 1));
     }
+}
+
+#[test]
+fn a_test_with_an_inferred_start_is_not_judged() {
+    let outcomes = |text: &str| {
+        let tests = Trace::read(text.as_bytes()).expect("a trace").tests;
+        Vec::from_iter(tests.iter().map(|test| test.outcome(&test.judge())))
+    };
+    let run = without_numbers(&unnamed_run());
+    let text = format!("{run}{}", later(&run));
+    for text in [without_lines_containing(&text, "\"start\""), text] {
+        assert_eq!(outcomes(&text), [TestOutcome::Ok, TestOutcome::NotJudged]);
+    }
+    assert_eq!(outcomes(&format!("Test: a\n{run}Test: b\n{}", later(&run))), [TestOutcome::Ok; 2]);
+    let changed = later(&run).replacen(r#""Command":2"#, r#""Command":3"#, 1);
+    assert_eq!(outcomes(&format!("{run}{changed}")), [TestOutcome::Ok, TestOutcome::Wrong]);
 }
 
 #[test]

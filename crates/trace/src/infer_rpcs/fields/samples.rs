@@ -1,6 +1,7 @@
 //! Tables of the field values in an RPC's calls. They are collected only if the field names differ from those
 //! of Figure 2, or an index is null.
 
+use crate::file_formats::canonical_json::canonical;
 use crate::file_formats::json::{Field, Json};
 use crate::infer_rpcs::rpc_and_field_names::{RpcKind, field_meaning, is_negated_result};
 use crate::model::FieldMeaning;
@@ -28,7 +29,7 @@ pub(crate) enum Cell {
 
 impl Cell {
     pub(crate) fn of(value: &Json<'_>, raw: &str) -> Cell {
-        let hash = || xxh64(raw.as_bytes(), 0);
+        let hash = || xxh64(canonical(value, raw).as_bytes(), 0);
         match value {
             Json::Null => Cell::Missing,
             Json::Bool(value) => Cell::Bool(*value),

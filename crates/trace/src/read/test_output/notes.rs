@@ -19,6 +19,9 @@ const RANK_LIMIT: u64 = 1_000_000_000;
 const MAX_SERVER_GAP: u8 = 3;
 /// Maximum number of characters kept of a note (a printed line or an annotation).
 const MAX_NOTE_CHARS: usize = 400;
+/// The beginnings of the lines with which Go and the lab's tester report a failure.
+const FAILURES: [&str; 6] =
+    ["--- FAIL", "panic:", "Fatal:", "apply error", "fatal error:", "WARNING: DATA RACE"];
 
 /// The kind of file from which notes (printed lines or annotations) were read.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -94,8 +97,8 @@ fn detect_source(beginning: &str) -> Option<Source> {
         return beginning.contains("<title>Porcupine").then_some(Source::TesterPage);
     }
     let lines = || beginning.lines().map(typed::uncoloured).filter(|line| !line.trim().is_empty());
-    let begins = ["Test (", "Test: ", "--- FAIL: ", "--- PASS: ", "=== RUN "];
-    let is_printed = |line: &str| begins.iter().any(|begin| line.starts_with(begin));
+    let begins = ["Test (", "Test: ", "--- PASS: ", "=== RUN "];
+    let is_printed = |line: &str| begins.iter().any(|begin| line.starts_with(begin)) || reports_failure(line);
     if lines().any(|line| is_dslog(&line)) {
         return Some(Source::Dslogs);
     }
@@ -145,19 +148,21 @@ fn is_dslog(line: &str) -> bool {
     time && topic
 }
 
+fn reports_failure(line: &str) -> bool {
+    let (_, message) = line_attribution::split_timestamp(line.trim());
+    FAILURES.iter().any(|failure| [line, &message].iter().any(|text| text.trim_start().starts_with(failure)))
+}
+
 fn parse_printed_line(line: &str, number: usize, attributor: &LineAttributor) -> Option<Note> {
     let line = typed::uncoloured(line);
     let text = line.trim();
     let (time, message) = line_attribution::split_timestamp(text);
-    let failures = ["--- FAIL", "panic:", "Fatal:", "apply error", "fatal error:", "WARNING: DATA RACE"];
-    let is_failure =
-        failures.iter().any(|failure| text.starts_with(failure) || message.trim_start().starts_with(failure));
     let note = Note {
         line: number,
         time: time.map(|time| (time, time)),
         server: attributor.server_of(&message),
         text: text.chars().take(MAX_NOTE_CHARS).collect(),
-        check: is_failure.then_some(false),
+        check: reports_failure(text).then_some(false),
     };
     (!text.is_empty()).then_some(note)
 }
@@ -238,6 +243,12 @@ mod tests {
             ("2026/01/02 10:11:12 [1] S0 starts\n2026/01/02 10:11:12 0 asks 1\n", Some(Source::Prints)),
             ("[1][0] starts\n[1][1] votes for 0\n", Some(Source::Prints)),
             ("raft.go:12: 0: starts\n1: votes\n", Some(Source::Prints)),
+            ("fatal error: concurrent map writes\n\ngoroutine 7 [running]:\n", Some(Source::Prints)),
+            (
+                "==================\nWARNING: DATA RACE\nWrite at 0xc0001 by goroutine 7:\n",
+                Some(Source::Prints),
+            ),
+            ("2026/01/02 10:11:12 apply error: out of order\nexit status 1\nFAIL\n", Some(Source::Prints)),
             ("elct S1\nwait 1s\npropose S1 \"server 2\"\n", None),
             ("# Server 1 is cut off\ncut S1\n", None),
             ("<!DOCTYPE html>\n<html>\n<head><title>Porcupine</title></head>", Some(Source::TesterPage)),
