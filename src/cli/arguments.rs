@@ -190,6 +190,9 @@ impl ResultArgs {
 impl ScormArgs {
     fn parse(values: Values<'_>) -> Result<ScormArgs, String> {
         let target = values.string("NAME").ok_or_else(|| text::NO_UNIT.to_string())?;
+        if values.text("output") == Some("-") {
+            return Err(text::NEEDS_OUTPUT_FILE.to_string());
+        }
         Ok(ScormArgs { target, output: values.string("output"), first_result: values.has("first-result") })
     }
 }

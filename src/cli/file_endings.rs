@@ -17,6 +17,8 @@ pub(super) enum FileFormat {
     Json,
     Moodle,
     Gift,
+    #[cfg(any(feature = "npm_cli", feature = "serve"))]
+    Scorm,
     Text,
 }
 
@@ -26,17 +28,26 @@ impl FileFormat {
         match self {
             FileFormat::Html => ("HTML", &["html", "htm"]),
             FileFormat::Json => ("JSON", &["json", "jsonl", "txt"]),
-            FileFormat::Moodle => ("Moodle XML", &["xml", "txt"]),
-            FileFormat::Gift => ("GIFT", &["txt", "gift"]),
+            FileFormat::Moodle => ("Moodle XML", &["xml"]),
+            FileFormat::Gift => ("GIFT", &["txt"]),
+            #[cfg(any(feature = "npm_cli", feature = "serve"))]
+            FileFormat::Scorm => ("SCORM", &["zip"]),
             FileFormat::Text => (text::PLAIN_TEXT.as_str(), &["txt", "md"]),
         }
     }
 
-    /// Prints a warning if the name of `file`, which has this format, ends like that of another.
+    /// Prints a warning if the name of `file`, which has this format, ends like that of another, or if Moodle
+    /// would reject it.
     pub(super) fn check_ending(self, file: &str, host: &mut dyn Host) {
         let (name, endings) = self.name_and_endings();
-        let known = MEDIA_ENDINGS.split(' ').chain(OTHER_ENDINGS.split(' '));
-        if !has_ending(file, known) || has_ending(file, endings.iter().copied()) {
+        if has_ending(file, endings.iter().copied()) {
+            return;
+        }
+        let is_for_moodle = !matches!(self, FileFormat::Html | FileFormat::Json | FileFormat::Text);
+        if is_for_moodle {
+            return warn_at(file, &text::ending_for_moodle(name, endings[0]), host);
+        }
+        if !has_ending(file, MEDIA_ENDINGS.split(' ').chain(OTHER_ENDINGS.split(' '))) {
             return;
         }
         let mut message = text::other_ending(name, endings[0]);

@@ -90,6 +90,9 @@ impl Host for Terminal {
     }
 
     fn read_output(&mut self, name: &str, max_bytes: usize) -> Result<Vec<u8>, ReadError> {
+        if fs::metadata(self.path(name)).is_ok_and(|metadata| !metadata.is_file() && !metadata.is_dir()) {
+            return Ok(Vec::new());
+        }
         self.read_beginning(name, max_bytes).inspect(|_| _ = self.inputs.pop())
     }
 

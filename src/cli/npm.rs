@@ -18,9 +18,9 @@ extern "C" {
     #[wasm_bindgen(method, structural)]
     fn read(this: &NodeHost, name: &str, longest: usize) -> JsValue;
 
-    /// Allows the file that was read last to be overwritten.
-    #[wasm_bindgen(method, structural)]
-    fn unprotect(this: &NodeHost);
+    /// Like `read`, for a file that may then be overwritten. A pipe or a device counts as empty.
+    #[wasm_bindgen(method, structural, js_name = readOutput)]
+    fn read_output(this: &NodeHost, name: &str, longest: usize) -> JsValue;
 
     #[wasm_bindgen(method, structural)]
     fn say(this: &NodeHost, line: &str);
@@ -67,20 +67,11 @@ impl Host for &NodeHost {
     }
 
     fn read_beginning(&mut self, name: &str, max_bytes: usize) -> Result<Vec<u8>, ReadError> {
-        let read = NodeHost::read(self, name, max_bytes);
-        match read.as_string().as_deref() {
-            None => Ok(Uint8Array::new(&read).to_vec()),
-            Some("ENOENT") => Err(ReadError::Missing),
-            Some("EISDIR") => Err(ReadError::Folder),
-            Some("EACCES" | "EPERM") => Err(ReadError::Forbidden),
-            Some(code) => Err(ReadError::Refused(code.to_owned())),
-        }
+        to_bytes(&NodeHost::read(self, name, max_bytes))
     }
 
     fn read_output(&mut self, name: &str, max_bytes: usize) -> Result<Vec<u8>, ReadError> {
-        let bytes = self.read_beginning(name, max_bytes);
-        NodeHost::unprotect(self);
-        bytes
+        to_bytes(&NodeHost::read_output(self, name, max_bytes))
     }
 
     fn random(&mut self) -> Option<u64> {
@@ -127,6 +118,17 @@ impl Host for &NodeHost {
     fn show(&mut self, file: &str, trace: Vec<u8>, grows: bool) -> Option<Outcome> {
         let fragment = http_settings::trace_fragment(file, grows);
         NodeHost::show(self, file, &trace, grows, &fragment).then_some(Outcome::Passed)
+    }
+}
+
+/// Converts the result of a read, which is either bytes or an error code.
+fn to_bytes(read: &JsValue) -> Result<Vec<u8>, ReadError> {
+    match read.as_string().as_deref() {
+        None => Ok(Uint8Array::new(read).to_vec()),
+        Some("ENOENT") => Err(ReadError::Missing),
+        Some("EISDIR") => Err(ReadError::Folder),
+        Some("EACCES" | "EPERM") => Err(ReadError::Forbidden),
+        Some(code) => Err(ReadError::Refused(code.to_owned())),
     }
 }
 

@@ -4,12 +4,13 @@
 
 use super::arguments::ScormArgs;
 use super::error_formatting::{escape_control, fail, fail_at, warn_at};
+use super::file_endings::FileFormat;
 use super::host::Host;
 use super::lesson_names::BuiltIn;
 use super::outcome::Outcome;
 use super::question_kinds::parse_filter;
 use super::script_file::{self, ScriptFile};
-use super::{key_warnings, run_script};
+use super::{key_warnings, own_files, run_script};
 use raftglass_run::share::{FromFile, from_file};
 use raftglass_script::script::{Challenge, Line, Script};
 use raftglass_text::common::html_escaping::escaped;
@@ -50,10 +51,16 @@ pub(super) fn run(args: &ScormArgs, host: &mut dyn Host) -> Outcome {
         return fail(&scorm::NO_FIRST_RESULT, host);
     }
     let file = args.output.clone().unwrap_or_else(|| format!("{}.zip", unit.name));
+    if args.output.is_none()
+        && let Err(message) = own_files::check(&file, own_files::is_scorm_package, host)
+    {
+        return fail(&message, host);
+    }
     if let Err(error) = host.write(&file, &unit.package(site, args.first_result)) {
         return fail(&cli::not_written(&file, &error), host);
     }
     host.print(&escape_control(&cli::packed(&file, &unit.title)));
+    FileFormat::Scorm.check_ending(&file, host);
     Outcome::Passed
 }
 

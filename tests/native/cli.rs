@@ -12,6 +12,7 @@ mod grading;
 mod grading_lists;
 mod harness;
 mod lab;
+mod own_files;
 mod picture;
 mod protected_inputs;
 #[path = "../released/cli.rs"]

@@ -17,7 +17,15 @@ const hasSite = pageFiles.length > 0;
 
 const [, , ...words] = process.argv;
 /** Standard input, if it is asked for: it cannot be read while the program waits for it. */
-const input = words.some((word) => /^(--(solve|trace)=)?-$/.test(word)) ? await standardInput() : null;
+const input = words.some(namesStandardInput) ? await standardInput() : null;
+
+/**
+ * @param {string} word
+ * @param {number} index Its position in `words`.
+ */
+function namesStandardInput(word, index) {
+  return /^(--(solve|trace)=)?-$/.test(word) && !["-o", "--output"].includes(words[index - 1]);
+}
 
 async function standardInput() {
   const parts = [];
@@ -32,7 +40,6 @@ async function standardInput() {
 
 /** @type {(string | null)[]} The identities of the files that were read. */
 const inputs = [];
-const unprotect = () => void inputs.pop();
 
 /**
  * Identifies a regular file, whatever its path. Returns null for anything else.
@@ -52,6 +59,20 @@ function read(name, longest) {
   inputs.push(identify(name === "-" ? 0 : name));
   try {
     return name === "-" ? input.subarray(0, longest + 1) : beginning(name, longest);
+  } catch (error) {
+    return error.code ?? error.message;
+  }
+}
+
+/**
+ * Like `read`, for a file that may then be overwritten. A pipe or a device counts as empty, because reading it could block.
+ * @param {string} name
+ * @param {number} longest
+ */
+function readOutput(name, longest) {
+  try {
+    const stats = statSync(name);
+    return stats.isFile() || stats.isDirectory() ? beginning(name, longest) : Buffer.alloc(0);
   } catch (error) {
     return error.code ?? error.message;
   }
@@ -186,4 +207,4 @@ const { CLICOLOR, CLICOLOR_FORCE, LANG, LC_ALL, LC_MESSAGES, NO_COLOR, TERM } = 
 const systemLocale = () => (["win32", "darwin"].includes(process.platform) ? new Intl.DateTimeFormat().resolvedOptions().locale : "");
 const locale = (LC_ALL || LC_MESSAGES || LANG || systemLocale()).split(".")[0].replace("_", "-");
 const hasColour = !NO_COLOR && Boolean(CLICOLOR_FORCE || (process.stdout.isTTY && TERM !== "dumb" && CLICOLOR !== "0"));
-process.exitCode = runCommand(words, locale, { read, unprotect, say, complain, progress, serve, show, write, site: listed, hasColour, hasSite });
+process.exitCode = runCommand(words, locale, { read, readOutput, say, complain, progress, serve, show, write, site: listed, hasColour, hasSite });

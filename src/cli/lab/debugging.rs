@@ -53,10 +53,9 @@ impl Debugging {
         heading.into_iter().chain(lines.iter().map(|line| format!("  {}", truncate(line)))).collect()
     }
 
-    /// Writes the prints and the inputs. Returns the line that names the files, or an error message. `program` is
+    /// Writes the prints and the inputs. Returns the line that names the files that were written. `program` is
     /// the shell command that starts a server.
-    pub(super) fn write(&self, program: &str, host: &mut dyn Host) -> Result<String, String> {
-        let server = self.accused.or(ServerId::new(1));
-        server.map_or(Ok(String::new()), |server| self.transcript.write(host, program, server, self.time))
+    pub(super) fn write(&self, program: &str, host: &mut dyn Host) -> Option<String> {
+        self.transcript.write(host, program, self.accused.or(ServerId::new(1))?, self.time)
     }
 }

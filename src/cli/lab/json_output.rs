@@ -55,6 +55,6 @@ fn with_run(object: JsonObject, run: &RunResult, results: &Results) -> JsonObjec
         .with("hints", &run.findings.hints)
         .with_list("story", run.all_steps.iter().map(|line| line.trim_start()))
         .with_some("evidence", (!evidence.is_empty()).then_some(evidence))
-        .with("trace", results.is_traced(run).then_some(TRACE_FILE))
+        .with("trace", (results.is_trace_saved && results.is_traced(run)).then_some(TRACE_FILE))
         .with("repeat", &run.repeat)
 }

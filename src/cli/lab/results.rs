@@ -20,6 +20,8 @@ pub(super) struct Results {
     pub(super) skipped: Vec<&'static str>,
     /// Remarks on the whole run, which never change the exit status.
     pub(super) notes: Vec<String>,
+    /// Whether [`TRACE_FILE`] holds the [traced](Self::traced) run.
+    pub(super) is_trace_saved: bool,
 }
 
 /// The aggregated result of all runs of one test.

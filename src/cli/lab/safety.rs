@@ -4,16 +4,17 @@ use super::debugging::Debugging;
 use super::processes::Processes;
 use super::program_errors::program_failure_details;
 use super::results::{RunResult, TestResult};
+use super::saved_files::{is_schedule, save};
 use super::transcript::Transcript;
 use super::{TestArgs, interrupt, parallel, selection};
-use crate::cli::error_formatting::{fail, read_error_message};
+use crate::cli::error_formatting::read_error_message;
 use crate::cli::host::{Host, MAX_SCRIPT_BYTES};
 use raftglass_input::NotText;
 use raftglass_lab::schedules::{
     self, Action, InvalidLine, NAME, NewServers, Recorded, Run, SCHEDULES, Schedule, Search,
 };
 use raftglass_lab::{Assessment, Gap, Programs};
-use raftglass_text::cli::{not_written, too_long};
+use raftglass_text::cli::too_long;
 use raftglass_text::lab::{self as text, Findings};
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -55,17 +56,14 @@ pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> TestR
             }
         }
         result.seed = seed;
-        result.repeat = match result.schedule {
-            Some(_) => args.command_with(&["--replay", SCHEDULE_FILE]),
-            None => args.repeat_command(&selection, seed),
-        };
+        result.repeat = args.repeat_command(&selection, seed);
         test.add(result);
     }
     host.progress("");
-    let schedule =
-        test.reported.as_ref().and_then(|run| run.schedule.as_ref()).filter(|_| !interrupt::is_stopping());
-    if let Some(Err(message)) = schedule.map(|text| host.write(SCHEDULE_FILE, text.as_bytes())) {
-        fail(&not_written(SCHEDULE_FILE, &message), host);
+    if let Some(run) = test.reported.as_mut().filter(|_| !interrupt::is_stopping())
+        && run.schedule.as_ref().is_some_and(|schedule| save(SCHEDULE_FILE, schedule, is_schedule, host))
+    {
+        run.repeat = args.command_with(&["--replay", SCHEDULE_FILE]);
     }
     test
 }

@@ -28,6 +28,8 @@ pub(super) struct Printer<'a> {
     /// The explanations printed so far. A broken program usually fails every test in the same way, so each is
     /// printed only once.
     pub(super) explanations: &'a mut BTreeSet<String>,
+    /// Whether [`TRACE_FILE`] holds the traced run.
+    pub(super) is_trace_saved: bool,
 }
 
 impl Printer<'_> {
@@ -64,7 +66,11 @@ impl Printer<'_> {
         let is_traced = |test: &&TestResult| test.reported.as_ref().is_some_and(|run| results.is_traced(run));
         let Some((test, run)) = results.tests.iter().find(is_traced).zip(results.traced()) else { return };
         let line = run.findings.main_step().map(|step| format!(":{}", step.line)).unwrap_or_default();
-        self.print(&text::trace_is_of(&format!("{TRACE_FILE}{line}"), &test.title()));
+        if self.is_trace_saved {
+            self.print(&text::trace_is_of(&format!("{TRACE_FILE}{line}"), &test.title()));
+        } else {
+            self.print(&format!("{}:", test.title()));
+        }
         let printed = run.debugging.iter().flat_map(Debugging::last_lines);
         printed.chain(files.map(str::to_owned)).for_each(|line| self.print_indented(&line));
     }
@@ -90,7 +96,9 @@ impl Printer<'_> {
     /// Prints the lines below the headline of a test.
     fn print_run(&mut self, test: &TestResult, run: &RunResult, is_traced: bool) {
         let status = run.findings.status;
-        let location = |line: usize| if is_traced { format!("{TRACE_FILE}:{line}: ") } else { String::new() };
+        let is_in_file = is_traced && self.is_trace_saved;
+        let location =
+            |line: usize| if is_in_file { format!("{TRACE_FILE}:{line}: ") } else { String::new() };
         run.findings.story.iter().for_each(|line| self.print_indented(line));
         if self.is_new(&run.details.concat()) {
             run.details.iter().for_each(|line| self.print(line));
@@ -130,7 +138,7 @@ impl Printer<'_> {
             || status != Status::Passed && test.runs > 1
         {
             self.print_indented(&text::repeat(&run.repeat));
-        } else if status == Status::Passed && is_traced {
+        } else if status == Status::Passed && is_in_file {
             self.print_indented(&text::questions_about(TRACE_FILE));
         }
     }

@@ -1,11 +1,12 @@
 //! Records what the servers of one run were given and what they printed to standard error, for debugging.
 
 use super::parallel::lock;
+use super::saved_files::{is_input, is_log, save};
 use super::shell;
 use crate::cli::host::Host;
 use raftglass_raft::ServerId;
 use raftglass_sim::Micros;
-use raftglass_text::cli::not_written;
+use raftglass_text::panels::scripts::JOINED;
 use raftglass_text::{lab as text, seconds};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Arc, Mutex};
@@ -18,8 +19,6 @@ const MAX_PRINTED_BYTES: usize = 16 << 20;
 const MAX_INPUT_BYTES: usize = 128 << 20;
 /// Maximum number of input files for one server. Some tests restart each server dozens of times.
 const MAX_INPUT_FILES: usize = 4;
-/// The beginning of every input file.
-const INPUT_PREFIX: &[u8] = br#"{"event":"start""#;
 
 /// A shared handle to the record of one run.
 #[derive(Clone, Default)]
@@ -115,46 +114,52 @@ impl Transcript {
         lines
     }
 
-    /// Writes `lab.log` and the input files, and returns the line to print about them.
+    /// Writes `lab.log` and the input files, and returns the line to print about those that were written.
     ///
     /// `S2.in` is the input of the last process of S2 that started by the time `until`, `S2.1.in` that of the
     /// process before it, and so on. Input files of an earlier run are emptied. The line shows how to replay
     /// `server` with the shell command `program`.
-    ///
-    /// # Errors
-    /// Returns the message for the first file that cannot be written.
     pub(super) fn write(
         &self,
         host: &mut dyn Host,
         program: &str,
         server: ServerId,
         until: Micros,
-    ) -> Result<String, String> {
+    ) -> Option<String> {
         let record = lock(&self.0);
         let mut files = vec![None; record.processes.len()];
-        let mut message =
-            text::transcript_files(LOG_FILE, &shell::with_input(program, &input_file(server, 0)));
+        let mut remarks = Vec::new();
         for id in (1..=u8::MAX).map_while(ServerId::new) {
             let processes = record.processes.iter().zip(&mut files).rev();
             let mut processes =
                 processes.filter(|(input, _)| input.server == id && input.started_at <= until);
             for name in (0..MAX_INPUT_FILES).map(|age| input_file(id, age)) {
-                if let Some((input, file)) = processes.next() {
-                    write_file(host, &name, &input.lines)?;
-                    if input.is_truncated {
-                        message = format!("{message}; {}", text::input_incomplete(&name));
+                match processes.next() {
+                    Some((input, file)) => {
+                        if save(&name, &input.lines, is_input, host) {
+                            remarks.extend(input.is_truncated.then(|| text::input_incomplete(&name)));
+                            *file = Some(name);
+                        }
                     }
-                    *file = Some(name);
-                } else if host
-                    .read_output(&name, INPUT_PREFIX.len())
-                    .is_ok_and(|old| old.starts_with(INPUT_PREFIX))
-                {
-                    write_file(host, &name, "")?;
+                    None => empty_old_input(&name, host),
                 }
             }
         }
-        write_file(host, LOG_FILE, &record.format_log(&files))?;
-        Ok(message)
+        let log =
+            save(LOG_FILE, &record.format_log(&files), is_log, host).then(|| text::server_log(LOG_FILE));
+        let input = files.iter().flatten().find(|file| **file == input_file(server, 0));
+        let replay = input.map(|file| text::replay_server(&shell::with_input(program, file)));
+        let parts = Vec::from_iter(log.into_iter().chain(replay).chain(remarks));
+        (!parts.is_empty()).then(|| parts.join(JOINED.as_str()))
+    }
+}
+
+/// Empties `file` if it is the input of a process in an earlier run.
+fn empty_old_input(file: &str, host: &mut dyn Host) {
+    /// Enough for the first event's name.
+    const EXAMINED_BYTES: usize = 64;
+    if host.read_output(file, EXAMINED_BYTES).is_ok_and(|old| is_input(&old)) {
+        save(file, "", is_input, host);
     }
 }
 
@@ -183,10 +188,6 @@ impl Record {
 /// Returns the name of the input file of the process that ran `age` restarts ago.
 fn input_file(server: ServerId, age: usize) -> String {
     if age == 0 { format!("{server}.in") } else { format!("{server}.{age}.in") }
-}
-
-fn write_file(host: &mut dyn Host, name: &str, text: &str) -> Result<(), String> {
-    host.write(name, text.as_bytes()).map_err(|error| not_written(name, &error))
 }
 
 #[cfg(test)]

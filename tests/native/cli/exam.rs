@@ -6,13 +6,15 @@ use std::fs;
 #[test]
 fn every_format_can_be_written_into_a_file() {
     let options = ["exam", "--questions", "3", "--versions", "2", "--seed", "71"];
-    for format in ["--moodle", "--gift", "--json"] {
+    for (format, name) in
+        [("--moodle", "questions.xml"), ("--gift", "questions.txt"), ("--json", "questions.txt")]
+    {
         let folder = TestDir::new();
         let printed = folder.run(&[&options[..], &[format]].concat(), "");
-        let written = folder.run(&[&options[..], &[format, "-o", "questions.txt"]].concat(), "");
-        let output = "Wrote questions.txt.\n".to_owned();
+        let written = folder.run(&[&options[..], &[format, "-o", name]].concat(), "");
+        let output = format!("Wrote {name}.\n");
         assert_eq!(written, CliOutput { output, errors: String::new(), status: Some(0) });
-        let file = fs::read_to_string(folder.0.join("questions.txt")).expect("it was written");
+        let file = fs::read_to_string(folder.0.join(name)).expect("it was written");
         assert!(file.len() > 1_000);
         assert_eq!(file.trim_end(), printed.output.trim_end(), "{format}");
     }
@@ -99,6 +101,14 @@ fn a_name_of_another_format_is_written_with_a_warning() {
         (&[], "midterm.xml", Some("ends in .html.")),
         (&["--moodle"], "midterm.json", Some("ends in .xml.")),
         (&["--gift"], "midterm.xml", Some("ends in .txt.")),
+        (
+            &["--moodle"],
+            "x.txt",
+            Some("Moodle rejects Moodle XML under this name. Use a name that ends in .xml."),
+        ),
+        (&["--gift"], "x.gift", Some("Moodle rejects GIFT under this name. Use a name that ends in .txt.")),
+        (&["--gift"], "midterm", Some("ends in .txt.")),
+        (&["--gift"], "midterm.TXT", None),
         (&["--json"], "midterm.html", Some("ends in .json.")),
         (&[], "midterm.htm", None),
         (&[], "midterm.2027", None),

@@ -2,6 +2,7 @@
 
 mod autograder;
 mod evidence;
+mod foreign_files;
 mod hints;
 mod injected_bugs;
 mod judged_runs;

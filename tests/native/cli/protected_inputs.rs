@@ -20,14 +20,14 @@ fn no_command_overwrites_its_input() {
     let folder = TestDir::new()
         .with_file("a.raft", LESSON)
         .with_file("list.csv", "Ann,answers=1\n")
-        .with_file("t-key.html", include_str!("../../fixtures/traces/wrong-last-log-term.jsonl"));
+        .with_file("t.html", include_str!("../../fixtures/traces/wrong-last-log-term.jsonl"));
     folder.run(&["exam", "--seed", "1", "--json", "-o", "q.json"], "");
     assert_refused(&folder, "picture a.raft -o a.raft", "a.raft");
     assert_refused(&folder, "storyboard a.raft -o ./a.raft", "a.raft");
     assert_refused(&folder, "result a.raft list.csv -o a.raft", "a.raft");
     assert_refused(&folder, "result a.raft list.csv -o list.csv", "list.csv");
     assert_refused(&folder, "exam --solve q.json -o q.json", "q.json");
-    assert_refused(&folder, "exam --trace t-key.html -o t.html", "t-key.html");
+    assert_refused(&folder, "exam --trace t.html -o t.html", "t.html");
 }
 
 #[test]
@@ -37,7 +37,7 @@ fn a_link_is_the_same_file_and_a_copy_is_not() {
     fs::hard_link(folder.0.join("a.raft"), folder.0.join("hard")).unwrap();
     std::os::unix::fs::symlink("a.raft", folder.0.join("a.svg")).unwrap();
     assert_refused(&folder, "picture a.raft -o hard", "a.raft");
-    assert_refused(&folder, "picture a.raft", "a.raft");
+    assert_refused(&folder, "picture a.raft -o a.svg", "a.raft");
     assert_eq!(folder.run(&["picture", "a.raft", "-o", "copy"], "").status, Some(0));
 }
 

@@ -107,10 +107,18 @@ pub fn start_with(command: &str) -> String {
     t!("Try: raftglass lab -- {command}", command)
 }
 
-/// Returns the line about the files with a run's debug output and the input of one of its servers.
-pub fn transcript_files(log: &str, command: &str) -> String {
-    t!("standard error of all servers is in {log}; to replay one server: {command}", log, command)
+/// Returns the line about the file with a run's debug output.
+pub fn server_log(log: &str) -> String {
+    t!("standard error of all servers is in {log}", log)
 }
+
+pub fn replay_server(command: &str) -> String {
+    t!("to replay one server: {command}", command)
+}
+
+/// Warning about a file that has the name of one of the lab's outputs.
+pub const FILE_KEPT: Label =
+    label!("left unchanged, because the lab did not write it. Rename it, so that the next run can be saved");
 
 /// Returns the line in the log of a run for the start of a process whose input is saved in `file`.
 pub fn input_is_in(file: &str) -> String {

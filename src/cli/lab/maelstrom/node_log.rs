@@ -41,7 +41,7 @@ impl NodeLog {
 
     /// Returns all lines, each with its time and node.
     pub(super) fn text(&self) -> String {
-        let note = self.is_truncated.then(|| format!("{}\n", text::EARLIER_LINES_DROPPED));
+        let note = self.is_truncated.then(|| format!("({})\n", text::EARLIER_LINES_DROPPED));
         let format = |line: &Line| format!("{} {}: {}\n", seconds(line.time.0), name(line.node), line.text);
         note.into_iter().chain(self.lines.iter().map(format)).collect()
     }

@@ -19,8 +19,10 @@ pub(super) struct Run<'a> {
     pub(super) outcome: Outcome,
     pub(super) findings: NodeReport,
     pub(super) log: NodeLog,
-    /// Whether the trace file and the log file hold this run.
-    pub(super) is_saved: bool,
+    /// Whether the trace file holds this run.
+    pub(super) is_trace_saved: bool,
+    /// Whether the log file holds this run.
+    pub(super) is_log_saved: bool,
 }
 
 impl Run<'_> {
@@ -51,12 +53,12 @@ impl Run<'_> {
         {
             stderr_excerpt(&self.log.text_of(node)).iter().for_each(|line| host.print(line));
         }
-        let log = (self.is_saved && !self.log.is_empty()).then(|| text::node_log(LOG_FILE));
+        let log = (self.is_log_saved && !self.log.is_empty()).then(|| text::node_log(LOG_FILE));
         print_indented(log.iter().chain([&text::repeat(&self.repeat_command())]), host);
     }
 
     fn describe(&self, (line, Sentence { sentence, section }): &(usize, Sentence)) -> String {
-        let location = if self.is_saved { format!("{TRACE_FILE}:{line}: ") } else { String::new() };
+        let location = if self.is_trace_saved { format!("{TRACE_FILE}:{line}: ") } else { String::new() };
         format!("{location}{sentence} ({section})")
     }
 
@@ -88,7 +90,7 @@ impl Run<'_> {
             .with_list("steps", self.wrong_step())
             .with_list("warnings", self.warnings())
             .with_list("notJudged", findings.history_not_judged.iter().chain(&findings.trace_not_judged))
-            .with("trace", self.is_saved.then_some(TRACE_FILE))
+            .with("trace", self.is_trace_saved.then_some(TRACE_FILE))
             .with("repeat", self.repeat_command())
             .to_string()
     }
