@@ -1,7 +1,7 @@
 //! Validates JavaScript arguments and converts them to Rust values.
 
 use super::errors::{option_error, out_of_range, wrong_type};
-use super::options::{OptionValue, lacks_unit};
+use super::options::{OptionValue, is_per_million};
 use js_sys::{Array, Function, JsString, Reflect, Uint8Array};
 use raftglass_embed::view::Window;
 use raftglass_run::share::MAX_FILE_BYTES;
@@ -171,10 +171,10 @@ pub(super) fn setup(value: &JsValue) -> Result<Setup, JsValue> {
         }
     }
     let setup = super::options::setup(&options).map_err(|error| option_error(&error))?;
-    for (name, _) in options.iter().filter(|(name, value)| lacks_unit(name, value)) {
+    for (name, _) in options.iter().filter(|(name, value)| is_per_million(name, value)) {
         warn(&format!(
-            "raftglass: option {name} is a string without a unit, so it is read as microseconds or parts per million, \
-             as in a script. Pass a number for milliseconds or a fraction from 0 to 1."
+            "raftglass: option {name} is a string, so it is read as parts per million, as in a script. \
+             Pass a number for a fraction from 0 to 1."
         ));
     }
     Ok(setup)

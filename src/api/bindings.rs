@@ -12,7 +12,7 @@ use super::student_result::ResultView;
 use super::{search, trace};
 use crate::lessons;
 use raftglass_embed::view::{View, millis};
-use raftglass_run::share::{FromFile, from_file};
+use raftglass_run::share::{FromFile, from_graded_file};
 use raftglass_run::student_result::{self, Uncheckable};
 use raftglass_script::search::Question;
 use raftglass_sim::SetupError;
@@ -68,7 +68,7 @@ pub fn check_result(script: &JsValue, code: &str) -> Result<JsValue, JsValue> {
     if let Some(checked) = script.as_string().and_then(|name| lessons::check(&name, code)) {
         return to_js(&ResultView::from(checked.map_err(|error| result_error(&text::result_error(&error)))?));
     }
-    let script = match from_file(&arguments::file(script)?) {
+    let script = match from_graded_file(&arguments::file(script)?) {
         Ok(FromFile::Script(script)) => Ok(script),
         Ok(FromFile::Run(_)) => Err(result_error(&text::result_error(&Uncheckable::Script(None)))),
         Err(error) => Err(open_error(&OpenError::Share(error))),

@@ -82,7 +82,7 @@ pub fn setup(options: &[(String, OptionValue)]) -> Result<Setup, BadOption> {
 }
 
 fn parse_setup(line: &str) -> Result<Setup, LineError> {
-    match Script::parse(line) {
+    match Script::parse_typed(line) {
         Ok(script) => Ok(script.setup()),
         // The list of errors is never empty.
         Err(errors) => {
@@ -139,20 +139,13 @@ fn without_spaces(text: &str) -> String {
     text.split_whitespace().collect()
 }
 
-/// Returns whether a duration or probability is given as a string without a unit.
+/// Returns whether a probability is given as a string.
 ///
-/// Such a string is in microseconds or parts per million, as in a script, whereas a number is in milliseconds
-/// or from 0 to 1.
+/// Such a string is in parts per million, as in a script, whereas a number is from 0 to 1.
 #[cfg(any(target_arch = "wasm32", test))]
 #[must_use]
-pub fn lacks_unit(option: &str, value: &OptionValue) -> bool {
-    let setting = to_kebab_case(option);
-    let needs_unit = DURATION_SETTINGS
-        .iter()
-        .chain(&RANGE_SETTINGS)
-        .chain(&PROBABILITY_SETTINGS)
-        .any(|known| *known == setting);
-    matches!(value, OptionValue::Text(text) if needs_unit && text.trim_end().ends_with(|c: char| c.is_ascii_digit()))
+pub fn is_per_million(option: &str, value: &OptionValue) -> bool {
+    matches!(value, OptionValue::Text(_)) && PROBABILITY_SETTINGS.contains(&option)
 }
 
 /// Rounds to the nearest integer. Returns `None` if the result is negative or above JavaScript's
@@ -231,8 +224,6 @@ mod tests {
         assert_eq!(valid_setup("loss", Number(0.25)).dials.loss_ppm, 250_000);
         assert_eq!(valid_setup("latency", Text("7 ms".into())).dials.latency, Span::millis(7, 7));
         assert_eq!(valid_setup("heartbeat", Text("1s".into())).dials.heartbeat, Micros::from_millis(1000));
-        assert_eq!(valid_setup("heartbeat", Text("50000".into())).dials.heartbeat, Micros::from_millis(50));
-        assert_eq!(valid_setup("latency", Text("5000..15000".into())).dials.latency, Span::millis(5, 15));
         assert_eq!(valid_setup("loss", Text("200000".into())).dials.loss_ppm, 200_000);
         assert_eq!(valid_setup("servers", Text("3".into())).servers, 3);
         assert!(!valid_setup("noop", Text("off".into())).options.noop_on_election);
@@ -240,11 +231,10 @@ mod tests {
     }
 
     #[test]
-    fn detects_string_without_unit() {
-        let lacks = |option, text: &str| lacks_unit(option, &OptionValue::Text(text.into()));
-        assert!(lacks("heartbeat", "50") && lacks("electionTimeout", "150..300 ") && lacks("loss", "200000"));
-        assert!(!lacks("heartbeat", "50ms") && !lacks("servers", "3"));
-        assert!(!lacks_unit("heartbeat", &OptionValue::Number(50.0)));
+    fn detects_probability_in_a_string() {
+        let is_detected = |option, text: &str| is_per_million(option, &OptionValue::Text(text.into()));
+        assert!(is_detected("loss", "200000") && !is_detected("servers", "3"));
+        assert!(!is_per_million("loss", &OptionValue::Number(0.2)));
     }
 
     #[test]
@@ -262,6 +252,9 @@ mod tests {
             ("servers", Range(1.0, 2.0), "a single value"),
             ("electionTimeout", Number(-1.0), "a number of milliseconds"),
             ("electionTimeout", Range(1.0, f64::INFINITY), "a number of milliseconds"),
+            ("heartbeat", Text("50000".into()), "a unit: ms, or us"),
+            ("latency", Text("5000..15000".into()), "a unit: ms, or us"),
+            ("latency", Text("7".into()), "a unit: ms, or us"),
             ("heartbeat", Text("50 apples".into()), "a duration"),
             ("latency", Text("15..5msms".into()), "two durations"),
             ("loss", Number(1.5), "a fraction from 0 to 1"),

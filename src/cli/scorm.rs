@@ -11,7 +11,7 @@ use super::outcome::Outcome;
 use super::question_kinds::parse_filter;
 use super::script_file::{self, ScriptFile};
 use super::{key_warnings, own_files, run_script};
-use raftglass_run::share::{FromFile, from_file};
+use raftglass_run::share::{FromFile, ShareError, from_file, is_foreign};
 use raftglass_script::script::{Challenge, Line, Script};
 use raftglass_text::common::html_escaping::escaped;
 use raftglass_text::embedding::scorm;
@@ -121,6 +121,9 @@ impl Unit {
                 Ok(Unit { name, title, result_id, scripts: vec![(script.clone(), bytes)], script })
             }
             Ok(FromFile::Script(_)) => Err(fail_at(target, &cli::NO_MARK, host)),
+            Err(error @ ShareError::Script(_)) if !is_foreign(&bytes) => {
+                Err(run_script::report_invalid(target, &bytes, &error, host))
+            }
             _ => Err(fail_at(target, &cli::NOT_A_SCRIPT, host)),
         }
     }

@@ -44,7 +44,7 @@ impl SearchArgs {
             // Three servers give the fastest search and the shortest runs.
             settings.push(format!("servers={}", if question.is_some() { 5 } else { 3 }));
         }
-        let script = Script::parse(&format!("raftglass {}", settings.join(" ")));
+        let script = Script::parse_typed(&format!("raftglass {}", settings.join(" ")));
         let setup = script.map(|script| script.setup()).map_err(|errors| first_error_message(&errors))?;
         let request = match question {
             None => SearchRequest::whole(Goal::Breach(setup), runs.unwrap_or(search::Search::DEFAULT_RUNS)),

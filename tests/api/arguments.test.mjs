@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Cluster, thrown } from "./package.mjs";
+import { Cluster, checkResult, searchRuns, thrown } from "./package.mjs";
 
 /** The name and the message of what a call throws. */
 const said = (call) => {
@@ -92,19 +92,31 @@ test("a number is in milliseconds, and a string has its unit", () => {
   for (const loss of ["0.2", "20%"]) assert.match(said(() => new Cluster({ loss })), /a fraction from 0 to 1/);
 });
 
-test("a string without a unit means what it always has, and the console says so", (t) => {
+test("a duration in a string needs its unit, unless it is stored or graded", () => {
+  const script = "raftglass servers=3\nelect S1\ncrash S1\n? A leader?\nanswer No when no leader\nanswer Yes when leader\nwait 2000";
+  for (const [name, call] of [
+    ["RangeError", () => new Cluster({ heartbeat: "40000" })],
+    ["RangeError", () => new Cluster({ latency: "2000..9000" })],
+    ["ScriptError", () => new Cluster().run("wait 2000")],
+    ["ScriptError", () => Cluster.from(script)],
+    ["ScriptError", () => searchRuns({}, 5, "wait until leader within 300")],
+  ]) assert.match(said(call), new RegExp(`^${name}: .*a unit: ms, or us to keep the run as it was`, "s"));
+  assert.equal(checkResult(script, "answers=1").points, 1);
+  const record = (duration) => Cluster.from(`raftglass engine=1 seed=1 servers=3\n@0 #0 timer S1 ${duration}`).record();
+  assert.equal(record("2000"), record("2ms"));
+});
+
+test("a fraction in a string is in millionths, and the console says so", (t) => {
   const warn = t.mock.method(console, "warn", () => {});
   const warnings = () => {
     const texts = warn.mock.calls.map(({ arguments: [text] }) => text);
     warn.mock.resetCalls();
     return texts;
   };
-  for (const [bare, option, full] of [["40000", "heartbeat", 40], ["2000..9000", "latency", [2, 9]], ["250000", "loss", 0.25]]) {
-    assert.equal(setup({ [option]: bare }), setup({ [option]: full }));
-    const [text, ...more] = warnings();
-    assert.match(text, new RegExp(`^raftglass: option ${option} is a string without a unit`));
-    assert.deepEqual(more, []);
-  }
+  assert.equal(setup({ loss: "250000" }), setup({ loss: 0.25 }));
+  const [text, ...more] = warnings();
+  assert.match(text, /^raftglass: option loss is a string, so it is read as parts per million/);
+  assert.deepEqual(more, []);
   setup({ heartbeat: "40ms", latency: 5, loss: 0.02, servers: "3", noop: "off" });
   assert.deepEqual(warnings(), []);
 });

@@ -7,6 +7,7 @@ mod cases;
 mod check;
 mod completions;
 mod conventions;
+mod duration_units;
 mod exam;
 mod grading;
 mod grading_lists;

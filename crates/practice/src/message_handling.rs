@@ -125,12 +125,7 @@ fn late_append_question(name: Name, rng: &mut Generator) -> Option<Question> {
     scenario.cluster.record_inbox(follower);
     scenario.propose(leader);
     let copied = scenario.cluster.inbox().first()?.message.clone();
-    let name_of = |nth| MessageName {
-        pattern: pattern(Kind::AppendEntries, leader, follower),
-        term: None,
-        prev: None,
-        nth,
-    };
+    let name_of = |nth| MessageName { pattern: pattern(Kind::AppendEntries, leader, follower), nth };
     // Duplicate the message right after the proposal, while it is still in flight.
     let waits = scenario.lines.pop()?;
     scenario.lines.extend([
@@ -230,7 +225,7 @@ pub(super) fn build_question(
     let kind = body.kind();
     let mut lines = Vec::new();
     if late {
-        let name = MessageName { pattern: pattern(kind, from, to), term: None, prev: None, nth: 1 };
+        let name = MessageName { pattern: pattern(kind, from, to), nth: 1 };
         lines.push(step(Step::OnMessage(MessageVerb::Release, name)));
     }
     lines.push(wait_for(Event::Delivered(pattern(kind, from, to))));
@@ -384,7 +379,7 @@ fn refusals_question(name: Name, rng: &mut Generator) -> Option<Question> {
         step(Step::Mark("nextIndex".to_owned())),
         act(Action::Timeout { server: leader }),
         step(Step::Wait(Wait::Until { condition, within: DEFAULT_WAIT_TIMEOUT })),
-        step(Step::Expect(Condition::Messages(requests, Comparison::exactly(right + 1)))),
+        step(Step::Expect(Condition::Messages(Box::new(requests), Comparison::exactly(right + 1)))),
     ];
     scene.servers.retain(|server| server.id == leader || server.id == follower);
     scene.servers.iter_mut().for_each(|server| server.commit = None);
@@ -450,7 +445,7 @@ pub(super) fn outcome(handled: &HandledMessage) -> Option<Outcome> {
 }
 
 fn pattern(kind: Kind, from: ServerId, to: ServerId) -> Pattern {
-    Pattern { kind: Some(kind), from: Some(from), to: Some(to) }
+    Pattern { kind: Some(kind), from: Some(from), to: Some(to), term: None, prev: None }
 }
 
 fn wait_for(event: Event) -> Line {

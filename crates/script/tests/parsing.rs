@@ -276,19 +276,42 @@ fn error_column_refers_to_original_line() {
 }
 
 #[test]
-fn unitless_duration_is_microseconds_and_is_reported() {
-    let text = "raftglass heartbeat=50000 latency=5..15ms\n\nwait until leader within 2000\nWait ２０００\nwait 0\nwait 3 events\nwait 5 ms\nslow S1 S2 5..10\n@100 #3 crash S1\nexpect S1 term 5";
-    let script = Script::parse(text).unwrap();
-    assert_eq!(script.lines[2].to_string(), "wait until leader within 2ms");
-    let found: Vec<_> = script::unitless(text)
-        .into_iter()
-        .map(|length| (length.line, length.error.column, length.error.found))
-        .collect();
-    let expected = [(1, 21, "50000"), (3, 26, "2000"), (4, 6, "２０００"), (8, 12, "5..10")];
+fn unitless_duration_is_an_error_if_typed_and_microseconds_if_stored() {
+    let long = format!("button \"{}\" timer S1 7", "a".repeat(5_000));
+    let text = format!(
+        "raftglass heartbeat=50000 latency=5..15ms\n\nwait until leader within 2000\nWait ２０００\nwait 0\nwait 3 events\n\
+         wait 5 ms\nslow S1 S2 5..10\n@100 #3 crash S1\nexpect S1 term 5\nwait 20.\ntimer leader 9\n> wait 5\ndial disk 0..0\n{long}"
+    );
+    let errors = Script::parse_typed(&text).unwrap_err();
+    assert!(
+        errors.iter().all(|error| error.error.expected == script::Expected::Remedy(script::Remedy::Unit))
+    );
+    let found =
+        Vec::from_iter(errors.into_iter().map(|error| (error.line, error.error.column, error.error.found)));
+    let expected = [
+        (1, 21, "50000"),
+        (3, 26, "2000"),
+        (4, 6, "２０００"),
+        (8, 12, "5..10"),
+        (11, 6, "20"),
+        (12, 14, "9"),
+        (15, long.len(), "7"),
+    ];
     assert_eq!(
         found,
         expected.map(|(line, column, found)| (line, column, FoundText::Text(found.to_owned())))
     );
+    assert_eq!(
+        Script::parse("wait until leader within 2000").unwrap().to_string(),
+        "wait until leader within 2ms\n"
+    );
+}
+
+#[test]
+fn stored_script_gets_its_units() {
+    let stored = "raftglass heartbeat=40000 latency=5..10\r\n> wait 5\nWait  3 events\ntimer leader 100\nwait 0\nbananas 7";
+    let expected = "raftglass heartbeat=40000us latency=5..10us\r\n> wait 5\nWait  3 events\ntimer leader 100us\nwait 0\nbananas 7";
+    assert_eq!(script::with_units(stored), expected);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The ID and metadata of a message.
 
 use super::time::Micros;
-use raftglass_raft::{AppendReply, Body, Kind, ServerId, Term};
+use raftglass_raft::{AppendReply, Body, Index, Kind, ServerId, Term};
 use std::fmt;
 
 /// ID of a message, assigned in sending order and starting at 1 in each run.
@@ -55,6 +55,8 @@ pub struct MessageSummary {
     pub gist: Gist,
     /// Term of the sender.
     pub term: Term,
+    /// The prevLogIndex of a simulated AppendEntries.
+    pub prev_log_index: Option<Index>,
     /// Sender of the message.
     pub from: ServerId,
     /// Receiver of the message.
@@ -74,7 +76,7 @@ impl MessageSummary {
         from: ServerId,
         to: ServerId,
     ) -> MessageSummary {
-        MessageSummary { id, kind, gist, term, from, to, arrives: Micros::ZERO }
+        MessageSummary { id, kind, gist, term, prev_log_index: None, from, to, arrives: Micros::ZERO }
     }
 
     /// Returns whether the message is an AppendEntries without entries.

@@ -6,7 +6,7 @@ use super::queue::EventKey;
 use super::random::Generator;
 use super::setup::{Dials, Setup};
 use super::time::Micros;
-use raftglass_raft::{Message, ServerId, ServerSet};
+use raftglass_raft::{Body, Message, ServerId, ServerSet};
 
 /// A Raft message in flight between two servers.
 #[derive(Clone, Debug)]
@@ -41,6 +41,10 @@ impl InFlight {
             kind: body.kind(),
             gist: Gist::from(body),
             term,
+            prev_log_index: match body {
+                Body::AppendEntries { prev_log, .. } => Some(prev_log.index),
+                _ => None,
+            },
             from,
             to,
             arrives: self.arrives,

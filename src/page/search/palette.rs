@@ -82,6 +82,9 @@ impl PaletteTool {
             return;
         };
         self.result.number += 1;
+        if let Some(error) = Script::parse_typed(line).err().as_deref().and_then(<[_]>::first) {
+            return self.refuse(run, scripts::mistake(error));
+        }
         match script.lines.first() {
             Some(Line::Setup(_)) if !crate::page::common::message::exits::can_leave() => {
                 self.refuse(run, raftglass_text::embedding::scorm::RUN_IS_FIXED.to_string());

@@ -5,7 +5,7 @@ use crate::page::common::message::open_request::OpenRequest;
 use crate::page::learn::url_script;
 use js_sys::Uint8Array;
 use raftglass_embed::{self as embed, Options};
-use raftglass_run::share::{FromFile, MAX_FILE_BYTES, from_file};
+use raftglass_run::share::{FromFile, MAX_FILE_BYTES, from_graded_file};
 use raftglass_text::cli;
 use raftglass_text::share::{grading, web_page};
 use raftglass_view::share::grading::{Table, contains_code};
@@ -70,5 +70,5 @@ pub async fn read(file: &File) -> Result<TeachingFile, String> {
 fn is_list(bytes: &[u8]) -> bool {
     let text = raftglass_input::decode_lossy(bytes);
     // A lesson may show its students what a code looks like.
-    contains_code(&text) && !matches!(from_file(bytes), Ok(FromFile::Script(_)))
+    contains_code(&text) && !matches!(from_graded_file(bytes), Ok(FromFile::Script(_)))
 }

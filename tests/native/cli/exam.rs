@@ -127,3 +127,15 @@ fn a_name_of_another_format_is_written_with_a_warning() {
         }
     }
 }
+
+#[test]
+fn questions_may_be_in_a_markdown_fence() {
+    let question = r#"{"kind": "elected", "servers": {"S1": [1, 2], "S2": [1], "S3": [1]}}"#;
+    let solve = |text: &str| TestDir::new().run(&["exam", "--solve", "-"], text);
+    let plain = solve(question);
+    assert!(plain.output.contains("S1; S2; S3"), "{plain:?}");
+    for (start, end) in [("```json\n", "\n```\n"), ("  ~~~~ \r\n", "\r\n~~~~"), ("```", "```")] {
+        assert_eq!(solve(&format!("{start}{question}{end}")), plain, "{start}");
+    }
+    assert!(solve("```json\n{\n\"kind\" 1}\n```").errors.contains("Line 3 is not valid JSON"));
+}

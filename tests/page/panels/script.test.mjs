@@ -72,17 +72,17 @@ test("three mistakes are three marks, each with its line, its column and what wo
   await soon(selected, "sevrers=3");
 });
 
-test("a length of time without a unit is pointed out, and a pasted separator ends its line", async (t) => {
+test("a length of time without a unit is an error, and a pasted separator ends its line", async (t) => {
   const { page } = await openCluster(t, { query: "?paused&seed=5", panels: true });
   await edit(page, "elect S1\u2028wait 50");
-  await page.getByText("No errors.").waitFor();
-  const lengths = page.getByRole("list", { name: "Warnings" });
-  await lengths.getByText("“50” has no unit, so it is in microseconds. For milliseconds write 50ms.").waitFor();
+  await page.getByText("1 error.").waitFor();
+  const lengths = page.getByRole("list", { name: "Errors" });
+  await lengths.getByText("“50” has no unit. Write 50ms for milliseconds, or 50us to keep the run as it was.").waitFor();
   assert.equal(await field(page).inputValue(), "elect S1\nwait 50");
   await lengths.getByRole("button", { name: "Line 2, column 6" }).click();
   await soon(() => field(page).evaluate((text) => text.value.slice(text.selectionStart, text.selectionEnd)), "50");
   await field(page).fill('propose S1 "x=7"');
-  await lengths.getByText("“x=7” has no effect on the store.").waitFor();
+  await page.getByRole("list", { name: "Warnings" }).getByText("“x=7” has no effect on the store.").waitFor();
 });
 
 test("a very long text that is pasted is opened like a file, a shorter one is edited", async (t) => {

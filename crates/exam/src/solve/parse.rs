@@ -63,14 +63,14 @@ impl AnswerOption {
     }
 }
 
-/// Decodes a file to text and, if that is not valid JSON, repairs comments, trailing commas and typographic
-/// quotes. Fails if the file is not text.
+/// Decodes a file to text and, if that is not valid JSON, repairs Markdown fences, comments, trailing commas
+/// and typographic quotes. Fails if the file is not text.
 pub(super) fn decode(bytes: &[u8]) -> Result<String, String> {
     let text = typed::decode(bytes).map_err(|error| raftglass_text::share_error(&error.into()))?;
     Ok(if parse_objects(&text).is_ok() { text.into_owned() } else { strict_json(&text) })
 }
 
-/// Removes `//` comments and trailing commas, and normalizes quotes and spaces. Line numbers are preserved.
+/// Removes Markdown fences, `//` comments and trailing commas, and normalizes quotes and spaces. Line numbers are preserved.
 fn strict_json(text: &str) -> String {
     let mut repaired = String::new();
     let mut chars = text.chars().peekable();
@@ -84,6 +84,9 @@ fn strict_json(text: &str) -> String {
             '\\' if in_string => repaired.extend([c].into_iter().chain(chars.next())),
             '/' if !in_string && chars.peek() == Some(&'/') => {
                 while chars.next_if(|c| *c != '\n').is_some() {}
+            }
+            '`' | '~' if !in_string && chars.clone().take(2).eq([c, c]) => {
+                while chars.next_if(|c| matches!(c, '`' | '~') || c.is_ascii_alphanumeric()).is_some() {}
             }
             ']' | '}' if !in_string => {
                 let before = repaired.trim_end();

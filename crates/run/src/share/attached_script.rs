@@ -149,6 +149,14 @@ wait 20ms
     }
 
     #[test]
+    fn attached_script_reads_microseconds() {
+        let script = Script::parse("elect S1\ntimer follower 2000\n> Soon.").expect("a script");
+        let run = SharedRun::of(script::run(&script).expect("the script finishes").record().clone());
+        assert!(script.to_string().contains("2000\n"));
+        assert_eq!(script_in_fragment(&to_fragment_with(&run, Some(&script))), Some(script));
+    }
+
+    #[test]
     fn script_without_narration_is_not_attached() {
         let script = Script::parse("elect S1\ncrash S1").expect("a script");
         let run = SharedRun::of(script::run(&script).expect("the script finishes").record().clone());

@@ -34,8 +34,25 @@ impl FromFile {
 /// script.
 ///
 /// # Errors
-/// Returns [`ShareError`] if the file is too large, is not text, or has no valid run or script.
+/// Returns [`ShareError`] if the file is too large, is not text, or has no valid run or script. In a script, each
+/// nonzero duration needs a unit.
 pub fn from_file(bytes: &[u8]) -> Result<FromFile, ShareError> {
+    parse_file(bytes, Script::parse_typed)
+}
+
+/// Parses a file like [`from_file`], but reads a duration without a unit as microseconds. Students may have answered
+/// such a script, and their result codes remain valid.
+///
+/// # Errors
+/// Returns [`ShareError`] if the file is too large, is not text, or has no valid run or script.
+pub fn from_graded_file(bytes: &[u8]) -> Result<FromFile, ShareError> {
+    parse_file(bytes, Script::parse)
+}
+
+fn parse_file(
+    bytes: &[u8],
+    parse_script: fn(&str) -> Result<Script, Vec<ScriptError>>,
+) -> Result<FromFile, ShareError> {
     if bytes.len() > MAX_FILE_BYTES {
         return Err(ShareError::TooLarge);
     }
@@ -53,8 +70,8 @@ pub fn from_file(bytes: &[u8]) -> Result<FromFile, ShareError> {
         // Try the text as it was saved, then with the changes of editors and mail programs undone.
         return match parse_run(&decoded, TextFormat::File).or_else(|_| parse_run(text, TextFormat::File)) {
             // The user may have added script lines, such as `wait` or `expect`, to a saved run.
-            Err(ShareError::Line(error)) => {
-                Script::parse(text).map(FromFile::Script).map_err(|_| ShareError::Line(error))
+            Err(ShareError::Line(_)) if Script::parse(text).is_ok() => {
+                parse_script(text).map(FromFile::Script).map_err(ShareError::Script)
             }
             result => result.map(FromFile::saved),
         };
@@ -62,7 +79,7 @@ pub fn from_file(bytes: &[u8]) -> Result<FromFile, ShareError> {
     match script::parse(text) {
         Ok(record) => check_engine(record.setup()).map(|()| FromFile::saved(SharedRun::of(record))),
         Err(_) => {
-            let script = match Script::parse(text) {
+            let script = match parse_script(text) {
                 Ok(script) => script,
                 Err(errors) => {
                     let run = from_text(text).unwrap_or(Err(ShareError::Script(errors)));

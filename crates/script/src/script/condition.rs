@@ -17,7 +17,7 @@ pub enum Condition {
     Leader(bool),
     /// `messages RequestVote S1 any <= 4`: compares the number of matching messages sent since the last
     /// `mark` or `goal` line.
-    Messages(Pattern, Comparison),
+    Messages(Box<Pattern>, Comparison),
     /// `c1 answered 2`, `read waits`: the most recent client request has this outcome.
     Asked(Asker, ClientOutcome),
     /// `invariants hold`: no invariant has been violated.

@@ -7,7 +7,7 @@ use super::condition::{Condition, Fact, HistoryStatus, Number, PeerNumber, Serve
 use super::entries::LogEntry;
 use super::message::Pattern;
 use raftglass_node::kv::ClientId;
-use raftglass_raft::{Index, Kind, Log, Role, ServerId};
+use raftglass_raft::{Index, Kind, Log, Role, ServerId, Term};
 use raftglass_sim::{ClientStep, MessageSummary, Server, World, facts};
 use std::collections::BTreeMap;
 
@@ -21,20 +21,29 @@ pub(super) struct RunStats {
     pub(super) writes: WriteScope,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 struct MessageCount {
-    summary: MessageSummary,
-    count: u64,
+    total: u64,
+    /// Number of messages by term and prevLogIndex.
+    by_fields: BTreeMap<(Term, Option<Index>), u64>,
+}
+
+impl MessageCount {
+    fn matching(&self, pattern: &Pattern) -> u64 {
+        if pattern.term.is_none() && pattern.prev.is_none() {
+            return self.total;
+        }
+        let matching = self.by_fields.iter().filter(|((term, prev), _)| pattern.fits_fields(*term, *prev));
+        matching.map(|(_, count)| count).sum()
+    }
 }
 
 impl RunStats {
     /// Counts a sent message.
     pub(super) fn record_sent(&mut self, summary: MessageSummary) {
-        let counted = self
-            .sent
-            .entry((summary.kind, summary.from, summary.to))
-            .or_insert_with(|| MessageCount { summary, count: 0 });
-        counted.count += 1;
+        let counted = self.sent.entry((summary.kind, summary.from, summary.to)).or_default();
+        counted.total += 1;
+        *counted.by_fields.entry((summary.term, summary.prev_log_index)).or_default() += 1;
     }
 
     /// Updates the outcome of a client's last command after `step`.
@@ -58,7 +67,8 @@ impl RunStats {
     }
 
     pub(super) fn count(&self, pattern: &Pattern) -> u64 {
-        self.sent.values().filter(|counted| pattern.fits(&counted.summary)).map(|counted| counted.count).sum()
+        let routes = self.sent.iter().filter(|((kind, from, to), _)| pattern.fits_route(*kind, *from, *to));
+        routes.map(|(_, counted)| counted.matching(pattern)).sum()
     }
 }
 
@@ -132,7 +142,7 @@ impl Condition {
                 stages.last().map(|last| last.observed(world, stats)).unwrap_or_default()
             }
             Condition::Messages(pattern, _) => {
-                vec![Condition::Messages(*pattern, Comparison::exactly(stats.count(pattern)))]
+                vec![Condition::Messages(pattern.clone(), Comparison::exactly(stats.count(pattern)))]
             }
             Condition::Asked(asker, _) => stats
                 .outcome(*asker, world)

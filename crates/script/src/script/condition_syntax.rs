@@ -165,7 +165,9 @@ impl Condition {
                 reader.expect("leader")?;
                 Ok(Condition::Leader(false))
             }
-            "messages" => Ok(Condition::Messages(Pattern::read(reader)?, Comparison::read(reader)?)),
+            "messages" => {
+                Ok(Condition::Messages(Box::new(Pattern::read(reader)?), Comparison::read(reader)?))
+            }
             "invariants" => {
                 reader.expect("hold")?;
                 Ok(Condition::InvariantsHold)

@@ -3,9 +3,9 @@
 use super::condition::Condition;
 use super::message::MessageName;
 use super::roles::ServerRole;
-use super::step::{Step, Wait};
-use raftglass_raft::ServerId;
-use raftglass_sim::{ActionError, Micros, Place, SetupError};
+use super::step::Step;
+use raftglass_raft::{ServerId, Term};
+use raftglass_sim::{ActionError, Place, SetupError};
 use std::fmt;
 
 /// A runtime failure of a script line.
@@ -55,6 +55,24 @@ pub enum Cause {
         candidate: ServerId,
         /// The server that refused.
         voter: ServerId,
+    },
+    /// In the election that an `elect` step started, a server had already voted for another candidate (§5.2).
+    AlreadyVoted {
+        /// The server that refused.
+        voter: ServerId,
+        /// The candidate that has its vote.
+        voted_for: ServerId,
+        /// The term of the election.
+        term: Term,
+    },
+    /// In the election that an `elect` step started, a server was already in a later term (§5.1).
+    LaterTerm {
+        /// The server that refused.
+        voter: ServerId,
+        /// The term of that server.
+        later: Term,
+        /// The term of the election.
+        term: Term,
     },
     /// The script has a goal, but no action or wait after it.
     NoSolution,
@@ -127,21 +145,6 @@ pub enum WhyFailed {
     NoButton(String),
 }
 
-impl WhyFailed {
-    /// Returns whether a wait timed out with a nonzero timeout below 10 ms, which suggests that the unit was
-    /// omitted and the number was read as microseconds.
-    #[must_use]
-    pub fn is_perhaps_unitless(&self) -> bool {
-        let WhyFailed::TooLate { step, .. } = self else { return false };
-        let (Step::Elect { within, .. } | Step::Wait(Wait::Until { within, .. } | Wait::For { within, .. })) =
-            step
-        else {
-            return false;
-        };
-        (Micros(1)..Micros::from_millis(10)).contains(within)
-    }
-}
-
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "line {}, at {}: {}", self.line, self.place, self.why)
@@ -163,11 +166,7 @@ impl fmt::Display for WhyFailed {
                 write!(f, "the run never reaches {place}: something earlier was changed")
             }
             WhyFailed::TooLate { step, observed } => {
-                write!(f, "`{step}` timed out; found {}", List(observed))?;
-                if self.is_perhaps_unitless() {
-                    f.write_str("; a duration without a unit is in microseconds, so write 2s for 2 seconds")?;
-                }
-                Ok(())
+                write!(f, "`{step}` timed out; found {}", List(observed))
             }
             WhyFailed::Unmet { condition, observed } => {
                 write!(f, "expected `{condition}`, found {}", List(observed))

@@ -1,5 +1,6 @@
 //! Detection of likely causes of a script failure, such as a timer that was restarted unexpectedly.
 
+use super::condition::Number;
 use super::condition_eval::voted_for;
 use super::failure::{Cause, WhyFailed};
 use super::message::MessageName;
@@ -17,13 +18,38 @@ pub(super) struct CauseTracker {
     latest: Option<Cause>,
     /// For each candidate, the last voter that refused it for its log, with the time.
     refusals: BTreeMap<ServerId, (ServerId, Micros)>,
+    /// The election that the last `elect` step started.
+    election: Option<Election>,
     /// For each candidate, the last time that a server ignored its pre-vote in favour of a leader.
     ignored_at: BTreeMap<ServerId, Micros>,
     /// For each server, the term of the vote that survived its last crash despite `persist-vote=off`.
     surviving_votes: BTreeMap<ServerId, Term>,
 }
 
+#[derive(Clone, Copy, Debug)]
+struct Election {
+    candidate: ServerId,
+    term: Term,
+    /// The first refusal by a server that had already voted, or was in a later term.
+    refusal: Option<Cause>,
+}
+
 impl CauseTracker {
+    /// Records that a line fires the election timer of `candidate`, which has not happened yet in `world`.
+    pub(super) fn on_elect(&mut self, candidate: ServerId, world: &World) {
+        let term = world.server(candidate).and_then(|server| Number::Term.of(server));
+        self.election =
+            term.map(|term| Election { candidate, term: Term(term.saturating_add(1)), refusal: None });
+    }
+
+    fn on_refusal(&mut self, candidate: ServerId, term: Term, cause: Cause) {
+        if let Some(election) = &mut self.election
+            && (election.candidate, election.term) == (candidate, term)
+        {
+            election.refusal.get_or_insert(cause);
+        }
+    }
+
     /// Records that `line` executed `action`, and starts tracking the election timer if the action set one.
     pub(super) fn on_action(&mut self, line: usize, action: &Action, world: &World) {
         let Action::SetTimer { server, .. } = *action else { return };
@@ -61,10 +87,21 @@ impl CauseTracker {
                 Decision::RefuseVote { candidate, because: VoteRefusal::NewerLog { .. } } => {
                     self.refusals.insert(candidate, (server, notification.at));
                 }
-                Decision::RefuseVote { because: VoteRefusal::AlreadyVoted { term, .. }, .. }
-                    if self.surviving_votes.get(&server) == Some(&term) =>
-                {
-                    self.latest = Some(Cause::VoteSurvivedCrash { server });
+                Decision::RefuseVote {
+                    candidate,
+                    because: VoteRefusal::AlreadyVoted { voted_for, term },
+                } => {
+                    if self.surviving_votes.get(&server) == Some(&term) {
+                        self.latest = Some(Cause::VoteSurvivedCrash { server });
+                    }
+                    self.on_refusal(candidate, term, Cause::AlreadyVoted { voter: server, voted_for, term });
+                }
+                Decision::RefuseStaleTerm { from, theirs, mine, .. } => {
+                    self.on_refusal(
+                        from,
+                        theirs,
+                        Cause::LaterTerm { voter: server, later: mine, term: theirs },
+                    );
                 }
                 Decision::Ignore { from, because: Ignored::HasLeader } => {
                     self.ignored_at.insert(from, notification.at);
@@ -91,11 +128,15 @@ impl CauseTracker {
     pub(super) fn explain(&self, why: &WhyFailed, world: &World) -> Option<Cause> {
         if let WhyFailed::TooLate { step: Step::Elect { server, within }, .. } = why {
             let is_in_step = |time: &Micros| world.now().since(*time) < *within;
+            let first_refusal = self.election.and_then(|election| election.refusal);
             return match self.refusals.get(server) {
                 Some((voter, time)) if is_in_step(time) => {
                     Some(Cause::OutdatedLog { candidate: *server, voter: *voter })
                 }
-                _ => still_follows(world).filter(|_| self.ignored_at.get(server).is_some_and(is_in_step)),
+                _ if self.ignored_at.get(server).is_some_and(is_in_step) => {
+                    still_follows(world).or(first_refusal)
+                }
+                _ => first_refusal,
             };
         }
         let is_condition_failure = matches!(why, WhyFailed::TooLate { .. } | WhyFailed::Unmet { .. });

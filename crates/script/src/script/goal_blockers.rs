@@ -129,7 +129,7 @@ impl Condition {
             }
             Condition::Messages(messages, wanted) => {
                 let (sent, most) = (stats.count(messages), wanted.upper_bound()?);
-                (sent > most).then_some(Blocker::TooMany { messages: *messages, sent, most })
+                (sent > most).then_some(Blocker::TooMany { messages: **messages, sent, most })
             }
             Condition::Asked(Asker::Request, wanted) if forbidden.contains(&"propose") => {
                 let found = Asker::Request.last_outcome(world)?;

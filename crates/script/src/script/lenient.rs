@@ -9,11 +9,9 @@ use super::corrections::Corrector;
 use super::line_error::{Expected, FoundText, LineError};
 use super::lines::Line;
 use super::parser_expectations::ParseLog;
-use super::pasted::strip_paste_artifacts;
-use super::reader::Reader;
-use super::record_format::ScriptError;
+use super::reader::{Reader, Word};
+use super::remedies::Remedy;
 use super::suggestions::compound_keyword_error;
-use raftglass_input::{half_width, is_space};
 use std::ops::Range;
 
 /// Maximum number of corrections applied to one line.
@@ -39,37 +37,43 @@ pub(super) fn parse<T>(
     })
 }
 
-/// Returns a warning for each nonzero duration without a unit in a script. Lines with syntax errors are
-/// skipped.
-///
-/// Such durations are valid and count microseconds, but the author may have intended milliseconds.
+/// Returns the error for the first nonzero duration without a unit in a valid line.
+pub(super) fn missing_unit(line: &str) -> Option<LineError> {
+    let (corrected, durations) = find_unitless(line)?;
+    let at = durations.into_iter().next()?;
+    let word = Word { text: &corrected.text[at.clone()], at: at.start };
+    let error = Reader::new(&corrected.text).error(word, Expected::Remedy(Remedy::Unit));
+    Some(corrected.map_to_original(line, error))
+}
+
+/// Appends `us` to each nonzero duration without a unit, so that a stored script is also valid as a typed one.
+#[doc(hidden)]
 #[must_use]
-pub fn unitless(text: &str) -> Vec<ScriptError> {
-    let text = strip_paste_artifacts(text);
-    let lines = text.lines().enumerate().filter(|(_, line)| line.len() <= MAX_LINE_BYTES && has_number(line));
-    lines.flat_map(|(number, line)| unitless_in(line, number + 1)).collect()
+pub fn with_units(text: &str) -> String {
+    let mut result = String::new();
+    for line in text.split_inclusive('\n') {
+        let content = line.trim_end_matches(['\r', '\n']);
+        match find_unitless(content) {
+            Some((mut corrected, durations)) => {
+                durations.iter().rev().for_each(|at| corrected.text.insert_str(at.end, "us"));
+                result.extend([&corrected.text, &line[content.len()..]]);
+            }
+            None => result.push_str(line),
+        }
+    }
+    result
 }
 
-/// Returns whether any word of `line` could be a duration without a unit, either alone or after `=`.
-fn has_number(line: &str) -> bool {
-    let is_digit = |letter: char| half_width(letter).is_ascii_digit();
-    line.split(is_space)
-        .any(|word| word.ends_with(is_digit) && (word.starts_with(is_digit) || word.contains('=')))
-}
-
-fn unitless_in(line: &str, number: usize) -> Vec<ScriptError> {
+/// Returns the corrected line, and the byte ranges of its nonzero durations without a unit. Returns `None` if it has
+/// none, or is invalid.
+fn find_unitless(line: &str) -> Option<(CorrectedLine, Vec<Range<usize>>)> {
     let read: Parser<'_> = &|reader| Line::read(reader).map(|_| ());
-    let Ok(corrected) = correct(line, read) else { return Vec::new() };
+    parse(line, read).ok()?;
+    let corrected = correct(line, read).ok()?;
     let log = ParseLog::default();
-    // Cannot fail: the corrected line has already been parsed.
-    read(&mut Reader::with_log(&corrected.text, &log)).ok();
-    let to_warning = |at: Range<usize>| {
-        let column = corrected.text[..at.start].chars().count() + 1;
-        let error =
-            LineError { column, found: FoundText::text(&corrected.text[at]), expected: Expected::Duration };
-        ScriptError { line: number, error: corrected.map_to_original(line, error) }
-    };
-    log.unitless().into_iter().map(to_warning).collect()
+    read(&mut Reader::with_log(&corrected.text, &log)).ok()?;
+    let durations = log.unitless();
+    (!durations.is_empty()).then_some((corrected, durations))
 }
 
 pub(super) type Parser<'a> = &'a dyn Fn(&mut Reader<'_>) -> Result<(), LineError>;

@@ -2,12 +2,12 @@
 
 use super::line_error::{Expected, LineError};
 use super::reader::Reader;
-use raftglass_raft::{Body, Index, Kind, Message, ServerId, Term};
+use raftglass_raft::{Index, Kind, ServerId, Term};
 use raftglass_sim::{InFlight, MessageId, MessageSummary, World};
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// A filter on the kind, sender and receiver of a message. `None`, written `any`, matches everything.
+/// A filter on messages: `AppendEntries S1 any term=4 prev=2`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Pattern {
     /// The message kind, or `None` for any.
@@ -16,17 +16,17 @@ pub struct Pattern {
     pub from: Option<ServerId>,
     /// The receiver, or `None` for any.
     pub to: Option<ServerId>,
+    /// The term, or `None` for any.
+    pub term: Option<Term>,
+    /// The prevLogIndex, or `None` for any. Only AppendEntries has this field.
+    pub prev: Option<Index>,
 }
 
 /// Identifies one message in flight by its contents: `AppendEntries S1 S3 term=4 prev=2 nth=1`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct MessageName {
-    /// The required kind, sender and receiver.
+    /// The required contents.
     pub pattern: Pattern,
-    /// The required term, or `None` for any.
-    pub term: Option<Term>,
-    /// The required prevLogIndex, or `None` for any. Only AppendEntries has this field.
-    pub prev: Option<Index>,
     /// One-based position among the matching messages in flight, in the order of sending.
     pub nth: u32,
 }
@@ -62,9 +62,25 @@ impl Pattern {
     /// Returns whether a message matches this pattern.
     #[must_use]
     pub fn fits(&self, summary: &MessageSummary) -> bool {
-        self.kind.is_none_or(|kind| kind == summary.kind)
-            && self.from.is_none_or(|from| from == summary.from)
-            && self.to.is_none_or(|to| to == summary.to)
+        self.fits_route(summary.kind, summary.from, summary.to)
+            && self.fits_fields(summary.term, summary.prev_log_index)
+    }
+
+    pub(super) fn fits_route(&self, kind: Kind, from: ServerId, to: ServerId) -> bool {
+        self.kind.is_none_or(|wanted| wanted == kind)
+            && self.from.is_none_or(|wanted| wanted == from)
+            && self.to.is_none_or(|wanted| wanted == to)
+    }
+
+    pub(super) fn fits_fields(&self, term: Term, prev: Option<Index>) -> bool {
+        self.term.is_none_or(|wanted| wanted == term) && (self.prev.is_none() || self.prev == prev)
+    }
+
+    /// Formats the required term and prevLogIndex, each after a space: ` term=4 prev=2`.
+    #[must_use]
+    pub fn fields(&self) -> String {
+        let term = self.term.map(|term| format!(" term={term}"));
+        term.into_iter().chain(self.prev.map(|prev| format!(" prev={prev}"))).collect()
     }
 
     pub(super) fn read(reader: &mut Reader<'_>) -> Result<Pattern, LineError> {
@@ -73,7 +89,10 @@ impl Pattern {
         if kind.is_none() && word.text != ANY {
             return Err(reader.error(word, Expected::OneOf(&KIND_WORDS)));
         }
-        Ok(Pattern { kind, from: server_or_any(reader)?, to: server_or_any(reader)? })
+        let (from, to) = (server_or_any(reader)?, server_or_any(reader)?);
+        let term = reader.setting("term=", 0)?.map(Term);
+        let prev = reader.setting("prev=", 0)?.map(Index);
+        Ok(Pattern { kind, from, to, term, prev })
     }
 }
 
@@ -97,8 +116,8 @@ impl MessageName {
     pub(super) fn of_all(world: &World) -> Vec<MessageName> {
         let mut counts = BTreeMap::new();
         let numbered = |name: MessageName| {
-            let Pattern { kind, from, to } = name.pattern;
-            let count = counts.entry((kind, from, to, name.term, name.prev)).or_insert(0);
+            let Pattern { kind, from, to, term, prev } = name.pattern;
+            let count = counts.entry((kind, from, to, term, prev)).or_insert(0);
             *count += 1;
             MessageName { nth: *count, ..name }
         };
@@ -107,13 +126,9 @@ impl MessageName {
 
     /// Returns the name of the first message that has the same fields as `flight`.
     fn first_like(flight: &InFlight) -> MessageName {
-        let MessageSummary { kind, from, to, .. } = flight.trip();
-        MessageName {
-            pattern: Pattern { kind: Some(kind), from: Some(from), to: Some(to) },
-            term: Some(flight.message.term),
-            prev: prev_log_index(&flight.message),
-            nth: 1,
-        }
+        let MessageSummary { kind, from, to, term, prev_log_index: prev, .. } = flight.trip();
+        let pattern = Pattern { kind: Some(kind), from: Some(from), to: Some(to), term: Some(term), prev };
+        MessageName { pattern, nth: 1 }
     }
 
     /// Returns the ID of the message in flight that this name selects, if any.
@@ -136,24 +151,13 @@ impl MessageName {
 
     fn matches(&self, flight: &InFlight) -> bool {
         self.pattern.fits(&flight.trip())
-            && self.term.is_none_or(|term| term == flight.message.term)
-            && self.prev.is_none_or(|prev| prev_log_index(&flight.message) == Some(prev))
     }
 
     pub(super) fn read(reader: &mut Reader<'_>) -> Result<MessageName, LineError> {
         let pattern = Pattern::read(reader)?;
-        let term = reader.setting("term=", 0)?.map(Term);
-        let prev = reader.setting("prev=", 0)?.map(Index);
         let nth = reader.setting("nth=", 1)?;
         let nth = nth.map_or(1, |nth| u32::try_from(nth).unwrap_or(u32::MAX));
-        Ok(MessageName { pattern, term, prev, nth })
-    }
-}
-
-fn prev_log_index(message: &Message) -> Option<Index> {
-    match &message.body {
-        Body::AppendEntries { prev_log, .. } => Some(prev_log.index),
-        _ => None,
+        Ok(MessageName { pattern, nth })
     }
 }
 
@@ -166,19 +170,13 @@ impl fmt::Display for Pattern {
                 None => write!(f, " {ANY}")?,
             }
         }
-        Ok(())
+        f.write_str(&self.fields())
     }
 }
 
 impl fmt::Display for MessageName {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.pattern)?;
-        if let Some(term) = self.term {
-            write!(f, " term={term}")?;
-        }
-        if let Some(prev) = self.prev {
-            write!(f, " prev={prev}")?;
-        }
         if self.nth != 1 {
             write!(f, " nth={}", self.nth)?;
         }

@@ -23,6 +23,8 @@ pub enum Remedy {
     PerMillion,
     /// A number without a unit or a fraction.
     WholeNumber,
+    /// The unit of a duration.
+    Unit,
     /// This verb, in place of one with a similar meaning.
     Verb(&'static str),
     /// An action, in place of a wait or an expectation in a button.
@@ -59,6 +61,7 @@ impl Remedy {
             Self::Sentence => "the text to show, in double quotes",
             Self::PerMillion => "a rate per million, like 200000 for 20%",
             Self::WholeNumber => "a whole number without a unit",
+            Self::Unit => "a unit: ms, or us to keep the run as it was",
             Self::Verb(verb) => verb,
             Self::ButtonAction => "an action: a button cannot wait or expect",
             Self::NoOr => "the end of the line: there is no `or`, but `any` can replace a server",

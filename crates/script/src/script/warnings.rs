@@ -1,6 +1,6 @@
 //! Finds valid lines that probably do not do what their author means.
 
-use super::{Expected, FoundText, Line, LineError, ScriptError, Step, strip_paste_artifacts, unitless};
+use super::{Expected, FoundText, Line, LineError, ScriptError, Step, strip_paste_artifacts};
 use raftglass_node::kv::Proposal;
 use raftglass_sim::Action;
 
@@ -8,11 +8,11 @@ use raftglass_sim::Action;
 const VERBS: Expected =
     Expected::OneOf(&["set", "get", "del", "incr", "cas", "put", "write", "read", "delete"]);
 
-/// Returns the durations without a unit, and each line's first text that is nearly a command of the store.
+/// Returns each line's first text that is nearly a command of the store.
 #[doc(hidden)]
 #[must_use]
 pub fn warnings(text: &str) -> Vec<ScriptError> {
-    let mut warnings = unitless(text);
+    let mut warnings = Vec::new();
     for (line, number) in strip_paste_artifacts(text).lines().zip(1..) {
         let commands = match Line::parse(line) {
             Ok(Line::Step { step, .. }) => commands_of(step),

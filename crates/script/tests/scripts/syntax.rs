@@ -41,7 +41,15 @@ fn any_pattern() -> impl Strategy<Value = Pattern> {
     let kinds = vec![Kind::RequestVote, Kind::AppendEntriesReply, Kind::TimeoutNow, Kind::ConfirmTermReply];
     let kind = proptest::option::of(proptest::sample::select(kinds));
     let server = || proptest::option::of(any_server());
-    (kind, server(), server()).prop_map(|(kind, from, to)| Pattern { kind, from, to })
+    (kind, server(), server(), any::<Option<u64>>(), any::<Option<u64>>()).prop_map(
+        |(kind, from, to, term, prev)| Pattern {
+            kind,
+            from,
+            to,
+            term: term.map(Term),
+            prev: prev.map(Index),
+        },
+    )
 }
 
 fn any_log() -> impl Strategy<Value = Vec<LogEntry>> {
@@ -116,7 +124,7 @@ fn any_one_condition() -> impl Strategy<Value = Condition> {
     prop_oneof![
         (selector, any_fact()).prop_map(|(selector, fact)| Condition::Servers(selector, fact)),
         any::<bool>().prop_map(Condition::Leader),
-        (any_pattern(), any_comparison()).prop_map(|(p, c)| Condition::Messages(p, c)),
+        (any_pattern(), any_comparison()).prop_map(|(p, c)| Condition::Messages(Box::new(p), c)),
         any_client_condition(),
         Just(Condition::InvariantsHold),
         proptest::sample::select(vec![
@@ -156,14 +164,7 @@ fn any_state() -> impl Strategy<Value = DiskState> {
 }
 
 fn any_step() -> impl Strategy<Value = Step> {
-    let name = (any_pattern(), any::<Option<u64>>(), any::<Option<u64>>(), 1..u32::MAX).prop_map(
-        |(pattern, term, prev, nth)| MessageName {
-            pattern,
-            term: term.map(Term),
-            prev: prev.map(Index),
-            nth,
-        },
-    );
+    let name = (any_pattern(), 1..u32::MAX).prop_map(|(pattern, nth)| MessageName { pattern, nth });
     prop_oneof![
         (any_server(), any_text())
             .prop_map(|(server, command)| Step::Act(Action::Propose { server, command })),

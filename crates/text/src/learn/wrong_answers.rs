@@ -283,7 +283,7 @@ fn describe_message_count(pattern: &Pattern, count: u64) -> String {
     let server = |server: Option<ServerId>| {
         server.map_or_else(|| t!("any server").to_owned(), |server| server.to_string())
     };
-    let (from, to) = (server(pattern.from), server(pattern.to));
+    let (from, to) = (server(pattern.from), server(pattern.to) + &pattern.fields());
     match pattern.kind.map(Kind::name) {
         Some(kind) => t!("Number of {kind} messages from {from} to {to}: {count}.", kind, from, to, count),
         None => t!("Number of messages from {from} to {to}: {count}.", from, to, count),

@@ -39,7 +39,7 @@ pub const RUN_BEFORE: Label = label!("Previous run");
 pub const RUN_BEFORE_EXPLAINED: Label =
     label!("Go back to the run that was open before this script. Both are kept.");
 pub const MISTAKES: Label = label!("Errors");
-/// Label of the editor's list of warnings, such as durations without a unit.
+/// Label of the editor's list of warnings, such as commands without an effect.
 pub const UNITS: Label = label!("Warnings");
 pub const LANGUAGE: Label = label!(
     "Each line does one thing. For example: elect S1, propose S1 \"set x 5\", crash S1, wait until leader, expect S2 leader."
@@ -89,6 +89,10 @@ pub fn mistake(mistake: &ScriptError) -> String {
     match (mistake.error.nearest(), mistake.error.expected) {
         (Some(nearest), _) => t!("{found}: did you mean {nearest}?", found, nearest),
         (None, Expected::End) => t!("{found}: the line should end here.", found),
+        (None, Expected::Remedy(Remedy::Unit)) => t!(
+            "“{number}” has no unit. Write {number}ms for milliseconds, or {number}us to keep the run as it was.",
+            number = found_word(mistake)
+        ),
         (None, Expected::Remedy(Remedy::Verb(verb))) => {
             t!("{found}: not valid here. Use {verb} instead.", found, verb)
         }
@@ -100,23 +104,18 @@ pub fn mistake(mistake: &ScriptError) -> String {
     }
 }
 
-/// Returns the warning for a duration without a unit in a script, which is read as microseconds.
-pub fn unitless(length: &ScriptError) -> String {
-    let found = match &length.error.found {
-        FoundText::End => "",
-        FoundText::Text(text) => text,
-    };
-    t!("“{found}” has no unit, so it is in microseconds. For milliseconds write {found}ms.", found)
-}
-
 /// Describes one of the [`warnings`](raftglass_script::script::warnings) about a script.
 pub fn warning(warning: &ScriptError) -> String {
-    match &warning.error.found {
-        FoundText::Text(found) if warning.error.expected != Expected::Duration => t!(
-            "“{found}” has no effect on the store. Its commands are set x 5, get x, del x, incr x and cas x 5 6.",
-            found
-        ),
-        _ => unitless(warning),
+    t!(
+        "“{found}” has no effect on the store. Its commands are set x 5, get x, del x, incr x and cas x 5 6.",
+        found = found_word(warning)
+    )
+}
+
+fn found_word(error: &ScriptError) -> &str {
+    match &error.error.found {
+        FoundText::End => "",
+        FoundText::Text(text) => text,
     }
 }
 
@@ -181,14 +180,7 @@ pub fn failure(failure: &Failure) -> String {
     if let Some(remedy) = failure.cause.as_deref().and_then(goal_remedy) {
         return remedy.to_owned();
     }
-    let why = &failure.why;
-    // A very short wait may lack its unit.
-    let unit = if why.is_perhaps_unitless() {
-        t!(" A duration without a unit is in microseconds: for 2 seconds write 2s.")
-    } else {
-        ""
-    };
-    describe_failure(why) + &likely_cause(failure) + unit
+    describe_failure(&failure.why) + &likely_cause(failure)
 }
 
 /// Describes a mistake in a solution. The state at its end would only mislead.
@@ -246,6 +238,22 @@ fn likely_cause(Failure { why, cause, .. }: &Failure) -> String {
         ),
         Some(Cause::OutdatedLog { candidate, voter }) => {
             t!(" {voter} refused to vote for {candidate}, whose log was less up-to-date.", voter, candidate)
+        }
+        Some(Cause::AlreadyVoted { voter, voted_for, term }) => {
+            t!(
+                " {voter} refused its vote: it had already voted for {voted_for} in term {term}.",
+                voter,
+                voted_for,
+                term
+            )
+        }
+        Some(Cause::LaterTerm { voter, later, term }) => {
+            t!(
+                " {voter} refused its vote in term {term}: it was already in term {later}.",
+                voter,
+                term,
+                later
+            )
         }
         Some(Cause::VoteSurvivedCrash { server }) => t!(
             " {server} remembered its vote after the crash: persist-vote=off only saves it later. To lose it, add \

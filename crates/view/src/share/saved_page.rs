@@ -1,5 +1,6 @@
 //! Reads the content of a page from *Save as a web page*, as data. `www/single_file/pack.js` writes it.
 
+use raftglass_script::script::with_units;
 use raftglass_text::share::web_page as text;
 use std::collections::BTreeMap;
 
@@ -34,7 +35,7 @@ impl PageContent {
         let mut fields: BTreeMap<String, String> =
             serde_json::from_str(json).map_err(|_| text::DAMAGED.to_string())?;
         Ok(Some(match ["query", "name", "script", "run"].map(|key| fields.remove(key)) {
-            [_, Some(name), Some(text), _] => PageContent::Script { name, text },
+            [_, Some(name), Some(text), _] => PageContent::Script { name, text: with_units(&text) },
             [Some(query), ..] => PageContent::Query(query),
             [.., Some(run)] => PageContent::Run(run),
             _ => return Err(text::NO_CONTENT.to_string()),

@@ -223,8 +223,10 @@ impl<'a> Converter<'a> {
         let (kind, gist) = request_kind(&call.request);
         let is_vote = kind == Kind::RequestVote;
         let key = (event, matches!(step, Step::ReplySent | Step::ReplyArrives | Step::ReplyLost));
-        let request =
-            MessageSummary { id: MessageId(self.last_message + 1), kind, gist, term, from, to, arrives: at };
+        let request = MessageSummary {
+            arrives: at,
+            ..MessageSummary::new(MessageId(self.last_message + 1), kind, gist, term, from, to)
+        };
         let (mut kinds, trip) = match step {
             Step::RequestSent => (self.implied_by_request(call, is_vote, from, term), request),
             Step::ReplySent => {

@@ -258,7 +258,7 @@ pub fn parse_script(text: &str) -> Result<Script, Failure> {
 }
 
 fn parse(text: &str) -> Result<Script, Failure> {
-    Script::parse(text).map_err(|errors| {
+    Script::parse_typed(text).map_err(|errors| {
         let first = errors.first();
         Failure {
             message: first.map_or_else(String::new, |ScriptError { error, .. }| error.to_string()),

@@ -33,7 +33,7 @@ pub struct Editor {
     field: NodeRef,
     text: String,
     parsed: Result<Rc<Script>, Vec<ScriptError>>,
-    /// Warnings about durations without a unit, and commands without an effect.
+    /// Warnings about commands without an effect.
     warnings: Vec<ScriptError>,
 }
 
@@ -277,5 +277,5 @@ fn error_mark(mark: ErrorMark) -> Html {
 }
 
 fn parse(text: &str) -> Result<Rc<Script>, Vec<ScriptError>> {
-    Script::parse(text).map(Rc::new)
+    Script::parse_typed(text).map(Rc::new)
 }
