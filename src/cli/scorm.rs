@@ -19,6 +19,7 @@ use raftglass_text::learn::challenges;
 use raftglass_text::learn::lessons::{address_of, packed};
 use raftglass_text::learn::{practice, practice_ui};
 use raftglass_text::{self as text, cli};
+use raftglass_view::learn::mode::question_lines;
 use rawzip::crc32;
 
 /// HTML template of the SCORM package's launch page, which the learning platform opens.
@@ -169,12 +170,22 @@ impl Unit {
             .replace("{name}", &escaped(&self.result_id.1))
             .replace("{script}", &escaped(&self.script))
             .replace("{counts}", if first_result { "first" } else { "best" })
+            .replace("{question-lines}", &self.question_lines())
             .replace("{first}", &escaped(&scorm::FIRST_COUNTS.to_string()))
             .replace("{saved}", &escaped(&scorm::SAVED.to_string()))
             .replace("{restart}", &escaped(&challenges::START_AGAIN.to_string()))
             .replace("{unreported}", &escaped(&cli::UNREPORTED.to_string()))
             .replace("{review}", &escaped(&cli::REVIEWED.to_string()))
             .replace("{unsaved}", &escaped(&cli::UNSAVED.to_string()))
+    }
+
+    /// Returns the line of each question, by which the launch page numbers the answers. Translations have the same.
+    fn question_lines(&self) -> String {
+        let Some(Ok(FromFile::Script(script))) = self.scripts.first().map(|(_, bytes)| from_file(bytes))
+        else {
+            return String::new();
+        };
+        question_lines(&script.lines).map(|line| line.to_string()).collect::<Vec<_>>().join(" ")
     }
 
     /// Returns the identifier by which platforms distinguish courses: an XML name that is unique to the

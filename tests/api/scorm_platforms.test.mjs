@@ -50,16 +50,42 @@ class Forgetful extends Platform {
   }
 }
 
+/** Moodle sends only changed values, marks them as sent before the request, and reports success without a connection. */
+class Moodle extends Platform {
+  server = {};
+  sent = {};
+  /** "up", "offline" or "503". */
+  network = "up";
+
+  LMSInitialize() {
+    [this.record, this.sent, this.isOpen] = [{ ...this.server }, { ...this.server }, true];
+    return "true";
+  }
+
+  LMSCommit() {
+    const changed = Object.entries(this.record).filter(([name, value]) => this.sent[name] !== value);
+    this.sent = { ...this.record };
+    if (this.network === "up") Object.assign(this.server, Object.fromEntries(changed));
+    return String(this.network !== "503");
+  }
+
+  LMSFinish() {
+    this.LMSCommit();
+    return super.LMSFinish();
+  }
+}
+
 /** Opens the page of the lesson `figure-8` beside a platform: what it shows, and what happens to it. */
 function visit(platform, options = {}) {
   const [shown, listeners] = [{}, {}];
-  const dataset = { kind: "lesson", name: "figure-8", counts: "best", ...options };
+  const dataset = { kind: "lesson", name: "figure-8", counts: "best", questionLines: "4 14 20", ...options };
   const addEventListener = (name, listener) => (listeners[name] = listener);
   const element = (selector) => (shown[selector] ??= { dataset, id: "", hidden: true, value: "", scrollIntoView() {}, setAttribute() {}, addEventListener });
   const window = { API: platform, opener: null };
   Object.assign(window, { parent: window, top: window });
   const document = { querySelector: element };
-  runInContext(SPEAKER, createContext({ window, document, addEventListener }));
+  const navigator = { get onLine() { return platform.network !== "offline"; } };
+  runInContext(SPEAKER, createContext({ window, document, navigator, addEventListener }));
   return {
     shown: (selector) => !element(selector).hidden,
     code: () => element("#unsaved input").value,
@@ -124,15 +150,31 @@ test("an unfinished lesson goes on in the run of the same student, and a finishe
   assert.deepEqual(reached(anna), ["completed", "33"]);
 });
 
-test("a result that was not saved is shown with its code, and reported again with the next one", () => {
-  const platform = new Platform();
-  const page = visit(platform);
-  platform.commits = "false";
-  page.finish(3, "answers=2.1");
-  assert.deepEqual([page.shown("#unsaved"), page.code()], [true, "answers=2.1"]);
-  platform.commits = "true";
-  page.finish(3, "answers=2.1");
-  assert.equal(page.shown("#unsaved"), false);
+for (const network of ["offline", "503"]) {
+  test(`a result that Moodle has lost keeps its warning and code until the next visit saves it: ${network}`, () => {
+    const moodle = new Moodle();
+    const page = visit(moodle);
+    const state = (of) => [of.shown("#saved"), of.shown("#unsaved"), moodle.server["cmi.core.score.raw"]];
+    moodle.network = network;
+    page.finish(3, "answers=2.1");
+    assert.deepEqual([...state(page), page.code()], [false, true, undefined, "answers=2.1"]);
+    moodle.network = "up";
+    page.restart();
+    page.finish(3, "answers=2.1");
+    assert.deepEqual([...state(page), page.code()], [false, true, undefined, "answers=2.1"]);
+    page.leave();
+    assert.deepEqual(state(visit(moodle)), [true, false, "100"]);
+  });
+}
+
+test("a first answer that was not saved leads to the warning with the result", () => {
+  const moodle = new Moodle();
+  const page = visit(moodle, { counts: "first" });
+  moodle.network = "offline";
+  page.answer(4, true);
+  moodle.network = "up";
+  page.finish(1);
+  assert.deepEqual([page.shown("#saved"), page.shown("#unsaved")], [false, true]);
 });
 
 test("a page that comes back from the browser's memory reports again", () => {
@@ -210,7 +252,7 @@ for (const Kind of [Platform, Forgetful]) {
     const second = visit(platform, { counts: "first" });
     for (const line of [4, 14, 20]) second.answer(line, true);
     second.finish(3, "answers=2.2.2");
-    assert.deepEqual([...reached(platform), platform.record["cmi.suspend_data"]], ["completed", "33", "first=4-14-20+"]);
+    assert.deepEqual([...reached(platform), platform.record["cmi.suspend_data"]], ["completed", "33", "first=q1-q2-q3+"]);
     second.finish(3);
     visit(platform, { counts: "first" }).finish(3);
     assert.deepEqual(reached(platform), ["completed", "33"]);
@@ -226,3 +268,25 @@ test("with --first-result, questions cannot start again before the first result,
   page.finish(3, "practice=second");
   assert.deepEqual([...reached(platform), platform.record["cmi.suspend_data"]], ["completed", "0", "practice=first"]);
 });
+
+test("with --first-result, an edit that moves the lines neither doubles nor replaces an answer", () => {
+  const platform = new Platform();
+  const first = visit(platform, { counts: "first" });
+  first.answer(4, true);
+  first.answer(14, false);
+  const second = visit(platform, { counts: "first", questionLines: "5 15 21" });
+  for (const line of [5, 15, 21]) second.answer(line, true);
+  second.finish(3);
+  assert.deepEqual(reached(platform), ["completed", "67"]);
+});
+
+const released = JSON.parse(readFileSync(new URL("../released/first_answers.json", import.meta.url), "utf8"));
+for (const { stored, questionLines, score } of released) {
+  test(`with --first-result, the stored answers ${stored} count for questions on the lines ${questionLines}`, () => {
+    const platform = new Platform({ "cmi.suspend_data": stored });
+    const page = visit(platform, { counts: "first", questionLines });
+    for (const line of questionLines.split(" ")) page.answer(Number(line), true);
+    page.finish(3);
+    assert.deepEqual(reached(platform), ["completed", score]);
+  });
+}

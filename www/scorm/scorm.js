@@ -46,12 +46,21 @@ let resultCode = "";
 const unit = /** @type {RaftGlassElement} */ (document.querySelector("raft-glass"));
 /** Whether the first result counts instead of the best one. */
 const firstCounts = unit.dataset.counts === "first";
+/** The line of each question of a lesson. */
+const questionLines = (unit.dataset.questionLines ?? "").split(" ").map(Number);
+/** Whether saving has failed during this visit. Moodle never resends an unchanged value, so a later success proves nothing. */
+let hasFailed = false;
 
 /** @param {string} name */
 const get = (name) => String(platform.LMSGetValue(`cmi.${name}`));
 /** Whether the platform has taken a value. @param {string} name @param {string | number} value */
 const set = (name, value) => String(platform.LMSSetValue(`cmi.${name}`, String(value))) === "true";
-const commit = () => String(platform.LMSCommit("")) === "true";
+
+/** Asks the platform to save the values. Moodle reports success without a connection, too. */
+function commit() {
+  const isConfirmed = String(platform.LMSCommit("")) === "true";
+  if (!isConfirmed || !navigator.onLine) hasFailed = true;
+}
 
 /** @param {string} selector */
 const find = (selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
@@ -103,13 +112,18 @@ function locate(best, run) {
 }
 
 /**
- * Returns whether the first answer to each question of a lesson was correct, by the question's line. Until the first result, they are
- * in `suspend_data`, as in `first=12+20-`.
+ * Returns whether the first answer to each question of a lesson was correct, by the question's number. Until the first result, they are
+ * in `suspend_data`, as in `first=q1+q2-`. Packages up to 0.9.1 stored lines instead, as in `first=12+20-`.
  * @returns {Map<number, boolean>}
  */
 function firstAnswers() {
   const [, list = ""] = /^first=(.*)/.exec(get("suspend_data")) ?? [];
-  return new Map([...list.matchAll(/(\d+)([+-])/g)].map(([, line, sign]) => [Number(line), sign === "+"]));
+  const answers = new Map([...list.matchAll(/(\d+)([+-])/g)].map(([, key, sign]) => [Number(key), sign === "+"]));
+  if (list.startsWith("q")) return answers;
+  // If an edit has moved the lines, only their order still identifies the questions.
+  const stored = [...answers.keys()].sort((one, other) => one - other);
+  const lines = stored.every((line) => questionLines.includes(line)) ? questionLines : stored;
+  return new Map([...answers].map(([line, isCorrect]) => [lines.indexOf(line) + 1, isCorrect]));
 }
 
 /**
@@ -118,10 +132,10 @@ function firstAnswers() {
  */
 function recordAnswer({ detail: { line, correct } }) {
   if (!isKept || !firstCounts || bestScore() >= 0) return;
-  const answers = firstAnswers();
-  if (answers.has(line)) return;
-  const list = [...answers.set(line, correct)].map(([number, isCorrect]) => `${number}${isCorrect ? "+" : "-"}`);
-  set("suspend_data", `first=${list.join("")}`);
+  const [answers, question] = [firstAnswers(), questionLines.indexOf(line) + 1];
+  if (answers.has(question)) return;
+  const list = [...answers.set(question, correct)].map(([number, isCorrect]) => `q${number}${isCorrect ? "+" : "-"}`);
+  if (!set("suspend_data", `first=${list.join("")}`)) hasFailed = true;
   commit();
 }
 
@@ -131,7 +145,8 @@ function recordAnswer({ detail: { line, correct } }) {
  */
 function report({ detail: { kind, name, points, of, code } }) {
   if (!isKept || kind !== unit.dataset.kind || (name ?? "") !== unit.dataset.name) return;
-  const first = [...firstAnswers().values()];
+  // An edit may have removed the last questions.
+  const first = [...firstAnswers()].filter(([question]) => question <= of).map(([, isCorrect]) => isCorrect);
   const counted = first.length > 0 ? first.filter(Boolean).length : points;
   const score = counted >= of ? 100 : Math.min(99, Math.round((100 * counted) / of));
   const before = bestScore();
@@ -155,7 +170,10 @@ function sendScore(score) {
   // Not every platform supports these two.
   set("core.score.min", 0);
   set("core.score.max", 100);
-  const isSaved = [set("core.score.raw", score), set("core.lesson_status", score === 100 ? "passed" : "completed"), commit()].every(Boolean);
+  const isAccepted = [set("core.score.raw", score), set("core.lesson_status", score === 100 ? "passed" : "completed")].every(Boolean);
+  if (!isAccepted) hasFailed = true;
+  commit();
+  const isSaved = !hasFailed;
   /** @type {HTMLInputElement} */ (find("#unsaved input")).value = resultCode || get("suspend_data");
   find("#saved b").textContent = `${score}%`;
   show("#saved", isSaved);

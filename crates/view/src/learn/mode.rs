@@ -187,7 +187,7 @@ fn shows_consequences(line: &Line) -> bool {
 }
 
 /// Returns the line numbers, starting at 1, of the questions that have answers.
-pub(super) fn question_lines(lines: &[Line]) -> impl Iterator<Item = usize> {
+pub fn question_lines(lines: &[Line]) -> impl Iterator<Item = usize> {
     let is_question = move |pair: &[Line]| matches!(&pair[0], Line::Question(_)) && pair[1].is_answer();
     lines.windows(2).enumerate().filter(move |(_, pair)| is_question(pair)).map(|(line, _)| line + 1)
 }
