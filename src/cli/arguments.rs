@@ -41,8 +41,10 @@ pub(super) struct ResultArgs {
     pub(super) target: String,
     /// One or more result codes, or the name of a CSV file that contains them.
     pub(super) codes: Vec<String>,
-    /// Heading or number of the column with the students' codes (`--column`).
-    pub(super) column: Option<String>,
+    /// Heading or number of each column with the students' codes (`--column`).
+    pub(super) columns: Vec<String>,
+    /// Whether codes that were created with another key are graded too (`--current-key`).
+    pub(super) current_key: bool,
     /// File to write the graded table to (`--output`).
     pub(super) output: Option<String>,
 }
@@ -179,9 +181,13 @@ impl ResultArgs {
         let (codes, output) =
             ([values.strings("FILE"), values.strings("CODE")].concat(), values.string("output"));
         match values.string("NAME") {
-            Some(target) if !codes.is_empty() && (output.is_none() || codes.len() == 1) => {
-                Ok(ResultArgs { target, codes, column: values.string("column"), output })
-            }
+            Some(target) if !codes.is_empty() && (output.is_none() || codes.len() == 1) => Ok(ResultArgs {
+                target,
+                codes,
+                columns: values.strings("column"),
+                current_key: values.has("current-key"),
+                output,
+            }),
             _ => Err(text::NO_CODE.to_string()),
         }
     }

@@ -57,7 +57,10 @@ test("the platform gets the mark of a lesson, and its code can be checked", asyn
   const said = () => page.evaluate(() => window.said);
   await soon(async () => (await said())["core.score.raw"], "100");
   const kept = await said();
-  assert.deepEqual([kept["core.lesson_status"], kept.suspend_data], ["passed", "answers=2-6251"]);
+  assert.equal(kept["core.lesson_status"], "passed");
+  assert.match(kept.suspend_data, /^answers=2-\d{10}$/);
+  assert.match(String(files.get("start.html")), /data-question-lines="4"/);
+  assert.match(thrown(() => checkResult(QUIZ.replace("wait 40ms", "wait 1ms"), kept.suspend_data)).message, /another answer key/);
   await page.evaluate(() => document.querySelector("iframe").remove());
   await soon(async () => (await said()).calls.at(-1), "finish");
   assert.match((await said())["core.session_time"], /^\d{4}:\d\d:\d\d$/);

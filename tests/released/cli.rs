@@ -13,7 +13,7 @@ fn each_column_keeps_its_points_and_exit_status() {
         (&["--column", "last try"], ["3", "2", ""], 1),
         (&["--column", "3"], ["3", "2", ""], 1),
         (&["--column", "Right answer"], ["3", "3", "3"], 0),
-        (&[], ["3", "2", "2"], 1),
+        (&["--column", "2", "--column", "3"], ["3", "2", "2"], 1),
     ] {
         let printed = grade(options);
         let rows: Vec<Vec<&str>> = printed.output.lines().map(|row| row.split(',').collect()).collect();
@@ -21,8 +21,19 @@ fn each_column_keeps_its_points_and_exit_status() {
         assert_eq!(Vec::from_iter(rows[1..].iter().map(|row| row[4])), points, "{options:?}");
         assert_eq!(printed.status, Some(status), "{options:?}");
     }
+    assert_eq!(grade(&[]).status, Some(2));
     for unknown in ["Grade", "0", "5"] {
         assert_eq!(grade(&["--column", unknown]).status, Some(2), "{unknown}");
+    }
+}
+
+#[test]
+fn codes_with_a_fingerprint_keep_their_points() {
+    let folder = TestDir::new().with_file("list.csv", include_str!("fingerprints.csv"));
+    for (options, expected) in [(&[][..], ["3", "2", ""]), (&["--current-key"], ["3", "2", "3"])] {
+        let printed = folder.run(&[&["result", "figure-8", "list.csv"], options].concat(), "");
+        let points = printed.output.lines().skip(1).filter_map(|row| row.split(',').nth(2));
+        assert_eq!(Vec::from_iter(points), expected);
     }
 }
 

@@ -3,7 +3,8 @@
 //!
 //! | code | contents |
 //! |---|---|
-//! | `answers=figure-8-2.1.0-2818` | lesson name, the answer to each question (from 1; 0 for none), and check digits |
+//! | `answers=figure-8-2.1.0-FFFFFFCCCC` | lesson name, the answer to each question (from 1; 0 for none), the key's [`fingerprint`], and check digits |
+//! | `answers=figure-8-2.1.0-2818` | the same without a fingerprint, as releases up to 0.9.1 wrote it |
 //! | `answers=2.1.0` | only the answers, as the first releases wrote them |
 //! | `run=1.…` | the run that solves the challenge, encoded as in a [link](super::share) |
 //! | `practice=elected-2-71~1.3,7093` | a [series](raftglass_practice::Series) of exam questions with answers, and check digits (absent in the first releases) |
@@ -20,6 +21,9 @@ use xxhash_rust::xxh64::xxh64;
 const ANSWERS_PREFIX: &str = "answers=";
 const PRACTICE_PREFIX: &str = "practice=";
 const RUN_PREFIX: &str = "run=";
+/// Number of check digits at the end of a code.
+pub const CHECK_DIGITS: usize = 4;
+const FINGERPRINT_DIGITS: usize = 6;
 
 /// The score obtained by checking a result code (a student's encoded answers or solution).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -48,6 +52,9 @@ pub enum Uncheckable {
     Other,
     /// The code belongs to another lesson, whose name is given.
     OtherLesson(String),
+    /// The positions of the lesson's correct answers have changed since the code was created. The score is the one
+    /// under the current key, which is right only if the key was corrected, and no answer has moved.
+    OtherKey(Reached),
 }
 
 /// Encodes lesson answers as a result code such as `answers=2.1.0`, without lesson name or check digits. Each
@@ -57,13 +64,40 @@ pub fn code_of_answers(given: &[usize]) -> String {
     format!("{ANSWERS_PREFIX}{}", format_answers(given))
 }
 
-/// Encodes lesson answers as a result code with the optional lesson name and check digits. Each answer is a
-/// number starting at 1, or 0 if unanswered.
+/// Encodes lesson answers as a result code with the optional lesson name, the fingerprint of the optional `key`, and
+/// check digits. Each answer is a number starting at 1, or 0 if unanswered.
 #[must_use]
-pub fn code_of_lesson(name: Option<&str>, given: &[usize]) -> String {
+pub fn code_of_lesson(name: Option<&str>, given: &[usize], key: Option<&[QuizQuestion]>) -> String {
+    encode_answers(name, given, &key.map(fingerprint).unwrap_or_default())
+}
+
+/// Returns six digits that depend only on the positions of each question's correct answers. They miss one change in
+/// a million.
+#[must_use]
+pub fn fingerprint(key: &[QuizQuestion]) -> String {
+    let positions = |question: &QuizQuestion| {
+        let correct = (1..).zip(&question.right).filter(|(_, right)| **right);
+        format_answers(&correct.map(|(position, _)| position).collect::<Vec<_>>())
+    };
+    let text = key.iter().map(positions).collect::<Vec<_>>().join(",");
+    format!("{:06}", xxh64(text.as_bytes(), 0) % 1_000_000)
+}
+
+fn encode_answers(name: Option<&str>, given: &[usize], fingerprint: &str) -> String {
     let name = name.map(|name| format!("{}-", slugify(name))).unwrap_or_default();
     let text = format!("{name}{}", format_answers(given));
-    format!("{ANSWERS_PREFIX}{text}-{}", check_digits(&text))
+    format!("{ANSWERS_PREFIX}{text}-{}", closing_digits(&text, fingerprint))
+}
+
+/// Returns the end of an `answers=` code: `fingerprint`, which may be empty, and the check digits of it and `text`.
+fn closing_digits(text: &str, fingerprint: &str) -> String {
+    let separator = if fingerprint.is_empty() { "" } else { "-" };
+    format!("{fingerprint}{}", check_digits(&format!("{text}{separator}{fingerprint}")))
+}
+
+/// Returns the fingerprint in the closing `digits` of an `answers=` code. It is empty in a code of an earlier release.
+fn fingerprint_in(digits: &str) -> &str {
+    digits.get(..FINGERPRINT_DIGITS).unwrap_or_default()
 }
 
 /// Encodes a student's solution of a challenge as a `run=` result code: the actions of `record` up to the
@@ -92,14 +126,32 @@ pub fn code_of_series(series: &Series) -> String {
 /// offer.
 #[must_use]
 pub fn series(code: &str) -> Option<Result<Series, Uncheckable>> {
+    let marked = parse_series(code)?.and_then(Series::marked);
+    Some(marked.ok_or(Uncheckable::Code(ShareError::Damaged)))
+}
+
+/// Decodes a `practice=` code without generating its questions. The inner option is `None` if it is corrupt.
+fn parse_series(code: &str) -> Option<Option<Series>> {
     let code = normalize_code(code);
     let text = code.strip_prefix(PRACTICE_PREFIX)?;
-    let verified = match text.rsplit_once(',').filter(|(_, digits)| is_number(digits)) {
+    let verified = match split_check_digits(text) {
         Some((text, digits)) => Some(text).filter(|text| check_digits(text) == digits),
         None => Some(text),
     };
-    let marked = verified.and_then(|text| text.parse::<Series>().ok()).and_then(Series::marked);
-    Some(marked.ok_or(Uncheckable::Code(ShareError::Damaged)))
+    Some(verified.and_then(|text| text.parse().ok()))
+}
+
+/// Splits the text after `practice=` into the series and its check digits, if it has any.
+fn split_check_digits(text: &str) -> Option<(&str, &str)> {
+    text.rsplit_once(',').filter(|(_, digits)| is_number(digits))
+}
+
+/// Returns whether `code` is an undamaged result code of any task. It runs no script and generates no question.
+#[must_use]
+pub fn is_intact(code: &str) -> bool {
+    matches!(Answers::from_code(code), Some(Ok(_)))
+        || matches!(parse_series(code), Some(Some(_)))
+        || matches!(from_fragment(code.trim()), Some(Ok(_)))
 }
 
 /// Returns whether `text` contains the prefix of a result code (`answers=`, `practice=` or `run=`), even if
@@ -111,11 +163,23 @@ pub fn is_code(text: &str) -> bool {
         || Answers::from_code(&text).is_some()
 }
 
-/// Returns whether `rest` continues the `practice=` result code `code`, which was split at a comma.
+/// Returns the series in a `practice=` code that has no check digits.
+fn unchecked_series(code: &str) -> Option<String> {
+    let code = normalize_code(code);
+    code.strip_prefix(PRACTICE_PREFIX).filter(|text| split_check_digits(text).is_none()).map(str::to_owned)
+}
+
+/// Returns whether `rest` continues the `practice=` result code `code`, which was split at a comma: as a further
+/// question, or as its check digits.
 #[must_use]
 pub fn is_continuation(code: &str, rest: &str) -> bool {
-    let is_question = |text: &str| text.parse::<Series>().is_ok();
-    normalize_code(code).starts_with(PRACTICE_PREFIX) && (is_number(rest) || is_question(rest))
+    unchecked_series(code).is_some_and(|text| check_digits(&text) == rest || rest.parse::<Series>().is_ok())
+}
+
+/// Returns whether `code` is a `practice=` code without check digits, and `rest` has the form of check digits.
+#[must_use]
+pub fn may_be_check_digits(code: &str, rest: &str) -> bool {
+    rest.len() == CHECK_DIGITS && is_number(rest) && unchecked_series(code).is_some()
 }
 
 /// Returns the lesson name for a script's path: `quiz` for `week-5/quiz.raft`.
@@ -146,8 +210,12 @@ pub fn restore_codes(name: &str, text: &str) -> Vec<String> {
     let parts: Vec<&str> = text.split('-').collect();
     let restore = |pair: &[&str]| {
         let given = parse_answers(pair[0])?;
-        let digits = pair[1].get(..4)?;
-        let codes = [name, original_name(name)].map(|name| code_of_lesson(Some(name), &given));
+        let digits = pair[1]
+            .split(|ch: char| !ch.is_ascii_digit())
+            .next()
+            .filter(|digits| digits.len() >= CHECK_DIGITS)?;
+        let codes = [name, original_name(name)]
+            .map(|name| encode_answers(Some(name), &given, fingerprint_in(digits)));
         codes.into_iter().find(|code| code.ends_with(digits))
     };
     parts.windows(2).filter_map(restore).collect()
@@ -204,7 +272,7 @@ pub fn check_with_key(
         {
             Err(Uncheckable::OtherLesson(lesson))
         }
-        (None, Some(Answers { given, .. })) => check_answers(script, key, &given),
+        (None, Some(answers)) => check_answers(script, key, &answers),
         (Some(_), Some(Answers { lesson, .. })) => {
             Err(lesson.map_or(Uncheckable::Other, Uncheckable::OtherLesson))
         }
@@ -221,6 +289,8 @@ struct Answers {
     /// Name of the lesson, if the code includes it.
     lesson: Option<String>,
     given: Vec<usize>,
+    /// Fingerprint of the key with which the student took the lesson, if the code includes it.
+    fingerprint: Option<String>,
 }
 
 impl Answers {
@@ -239,13 +309,15 @@ impl Answers {
     /// Parses the text after `answers=`. Returns `None` if it is malformed or the check digits do not match.
     fn parse(text: &str) -> Option<Answers> {
         let Some((text, digits)) = text.rsplit_once('-') else {
-            return Some(Answers { lesson: None, given: parse_answers(text)? });
+            return Some(Answers { lesson: None, given: parse_answers(text)?, fingerprint: None });
         };
-        if check_digits(text) != digits {
+        let fingerprint = fingerprint_in(digits);
+        if closing_digits(text, fingerprint) != digits {
             return None;
         }
         let (lesson, given) = text.rsplit_once('-').map_or((None, text), |(name, given)| (Some(name), given));
-        Some(Answers { lesson: lesson.map(str::to_owned), given: parse_answers(given)? })
+        let fingerprint = Some(fingerprint.to_owned()).filter(|digits| !digits.is_empty());
+        Some(Answers { lesson: lesson.map(str::to_owned), given: parse_answers(given)?, fingerprint })
     }
 }
 
@@ -299,24 +371,32 @@ fn parse_answers(given: &str) -> Option<Vec<usize>> {
     given.split('.').map(|number| number.parse().ok()).collect()
 }
 
-fn check_answers(script: &Script, key: &AnswerKey, given: &[usize]) -> Result<Reached, Uncheckable> {
+fn check_answers(script: &Script, key: &AnswerKey, answers: &Answers) -> Result<Reached, Uncheckable> {
     let failed = |failure: &Failure| Uncheckable::Script(Some(ShareError::Failed(failure.clone())));
     let questions = key.questions.get_or_init(|| script.questions()).as_ref().map_err(failed)?;
     if questions.is_empty() {
         return Err(Uncheckable::Script(None));
     }
-    if given.len() != questions.len() {
+    if answers.given.len() != questions.len() {
         return Err(Uncheckable::Other);
     }
-    let mut points = 0;
-    for (question, answer) in questions.iter().zip(given) {
-        let right = match answer.checked_sub(1) {
-            None => &false,
-            Some(answer) => question.right.get(answer).ok_or(Uncheckable::Code(ShareError::Damaged))?,
-        };
-        points += usize::from(*right);
+    let reached = Reached::Answers(count_correct(questions, &answers.given), questions.len());
+    if answers.fingerprint.as_ref().is_some_and(|own| *own != fingerprint(questions)) {
+        return Err(Uncheckable::OtherKey(reached));
     }
-    Ok(Reached::Answers(points, questions.len()))
+    if questions.iter().zip(&answers.given).any(|(question, answer)| *answer > question.right.len()) {
+        return Err(Uncheckable::Code(ShareError::Damaged));
+    }
+    Ok(reached)
+}
+
+/// Returns the number of correct answers in `given`. Each is a number starting at 1, or 0 if unanswered.
+#[must_use]
+pub fn count_correct(key: &[QuizQuestion], given: &[usize]) -> usize {
+    let is_correct = |(question, answer): &(&QuizQuestion, &usize)| {
+        answer.checked_sub(1).and_then(|index| question.right.get(index)) == Some(&true)
+    };
+    key.iter().zip(given).filter(is_correct).count()
 }
 
 fn check_run(challenge: &Challenge, key: &AnswerKey, code: &str) -> Result<Reached, Uncheckable> {

@@ -3,6 +3,7 @@
 mod article;
 mod article_goals;
 mod cases;
+mod changed_key;
 mod checks;
 mod claims;
 mod detours;

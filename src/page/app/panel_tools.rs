@@ -209,9 +209,9 @@ impl PanelTools {
     fn handle_grades_message(&mut self, msg: &GradesMsg, on: &Callback<Msg>) {
         if let GradesMsg::Open(table) = msg {
             let (learning, table) = (&self.lessons.learning, table.take());
-            self.grades = table.zip(learning.assignment()).map(|(table, assignment)| {
-                GradesDialog::new(table, assignment, learning.title(), self.grades.as_ref())
-            });
+            self.grades = table
+                .zip(learning.assignment())
+                .map(|(table, assignment)| GradesDialog::new(table, assignment, learning.title()));
             on.emit(match self.grades {
                 Some(_) => Msg::Dialog(Some(Dialog::Grades)),
                 None => ImportMsg::Notice(raftglass_text::share::grading::NO_TASK.to_string()).into(),
@@ -219,8 +219,8 @@ impl PanelTools {
         }
         match (msg, &mut self.grades) {
             (GradesMsg::Save, Some(dialog)) => dialog.save(on),
-            (GradesMsg::Column(column), Some(dialog)) => dialog.choose_column(*column, on),
-            (GradesMsg::Confirm, Some(dialog)) => dialog.confirm(),
+            (GradesMsg::ToggleColumn(column), Some(dialog)) => dialog.toggle_column(*column, on),
+            (GradesMsg::ToggleCurrentKey, Some(dialog)) => dialog.toggle_current_key(on),
             (_, Some(dialog)) => dialog.grade_slice(on),
             (_, None) => {}
         }

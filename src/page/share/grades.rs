@@ -13,15 +13,14 @@ use raftglass_text::share::grading as text;
 use raftglass_text::{Language, language};
 use raftglass_view::share::grading::{Assignment, Table};
 use wasm_bindgen::prelude::wasm_bindgen;
-use web_sys::HtmlSelectElement;
-use yew::{Callback, Event, Html, TargetCast as _, html};
+use yew::{Callback, Event, Html, html};
 
 /// Time for which rows are graded before yielding to the browser, in milliseconds.
 const SLICE_MS: f64 = 30.0;
 /// Maximum numbers of the students and of the list's own columns that are shown.
 const MAX_ROWS: usize = 1_000;
 const MAX_COLUMNS: usize = 12;
-/// Maximum number of columns in the menu.
+/// Maximum number of columns to choose from.
 const MAX_OFFERED_COLUMNS: usize = 1_000;
 
 #[wasm_bindgen]
@@ -38,57 +37,45 @@ pub struct GradesDialog {
     assignment: Assignment,
     /// The title of the task.
     title: Option<String>,
-    confirmation: Confirmation,
-    /// Key of the menu, which differs for each list. A reused menu would keep the column of the previous list.
-    list_number: usize,
-}
-
-/// The teacher's confirmation of the students' column.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Confirmation {
-    /// No row so far depends on the column.
-    NotNeeded,
-    /// The grades are hidden.
-    Pending,
-    Given,
+    /// Whether the list has a code of another key. It stays set, so that its checkbox keeps the focus.
+    offers_current_key: bool,
 }
 
 impl GradesDialog {
-    pub fn new(
-        table: Table,
-        assignment: Assignment,
-        title: Option<String>,
-        previous: Option<&Self>,
-    ) -> GradesDialog {
-        let list_number = previous.map_or(0, |dialog| dialog.list_number + 1);
-        GradesDialog { table, assignment, title, confirmation: Confirmation::NotNeeded, list_number }
+    pub fn new(mut table: Table, assignment: Assignment, title: Option<String>) -> GradesDialog {
+        table.find_code_columns(&assignment);
+        GradesDialog { table, assignment, title, offers_current_key: false }
     }
 
     /// Grades some rows, and schedules the rest.
     pub fn grade_slice(&mut self, on: &Callback<Msg>) {
         let deadline = Date::now() + SLICE_MS;
         while self.table.grade_next(&self.assignment) {
-            if self.confirmation == Confirmation::NotNeeded && self.table.depends_on_guess() {
-                self.confirmation = Confirmation::Pending;
-            }
+            self.offers_current_key |= self.table.tally().other_key > 0;
             if Date::now() > deadline {
                 return emit_deferred(on, GradesMsg::Continue);
             }
         }
     }
 
-    pub fn choose_column(&mut self, column: Option<usize>, on: &Callback<Msg>) {
-        self.table.choose_column(column);
+    pub fn toggle_column(&mut self, column: usize, on: &Callback<Msg>) {
+        let mut columns = self.table.graded_columns().clone();
+        if !columns.remove(&column) {
+            columns.insert(column);
+        }
+        self.table.choose_columns(columns);
         self.grade_slice(on);
     }
 
-    pub fn confirm(&mut self) {
-        self.confirmation = Confirmation::Given;
+    pub fn toggle_current_key(&mut self, on: &Callback<Msg>) {
+        self.assignment.use_current_key(!self.assignment.uses_current_key());
+        self.table.discard_grades();
+        self.grade_slice(on);
     }
 
     pub fn save(&self, on: &Callback<Msg>) {
         let name = match &self.assignment {
-            Assignment::Scripts(Some(name), _) => format!("{name}-grades.csv"),
+            Assignment::Scripts(Some(name), ..) => format!("{name}-grades.csv"),
             _ => "grades.csv".to_owned(),
         };
         let content = Content::Table(self.table.bytes(), self.readable(&self.table.text()).into());
@@ -106,37 +93,25 @@ impl GradesDialog {
 
     pub fn view(&self, on: &Callback<Msg>) -> Html {
         let ((done, total), tally) = (self.table.progress(), self.table.tally());
-        let is_pending = self.confirmation == Confirmation::Pending;
-        // Both buttons are one element, which keeps the focus.
-        let (status, button) = match is_pending {
-            true => {
-                (text::CONFIRM_COLUMN.to_string(), Button::new(text::SHOW_GRADES, GradesMsg::Confirm.into()))
-            }
-            false => (
-                text::graded(tally.graded, tally.students),
-                Button::new(text::DOWNLOAD, GradesMsg::Save.into()),
-            ),
-        };
+        let uses_current_key = self.assignment.uses_current_key();
         html! {
             <div class="share grades">
                 { dialog_header(text::GRADES, on) }
-                if self.table.chosen_column().is_some() || !self.table.notes().is_empty() {
-                    { self.column_menu(on) }
+                { for self.table.question().map(|question| self.column_choice(question, on)) }
+                if self.offers_current_key {
+                    { checkbox(text::USE_CURRENT_KEY.to_string(), uses_current_key, || GradesMsg::ToggleCurrentKey, on) }
                 }
-                if done < total && !is_pending {
+                if self.table.graded_columns().is_empty() {
+                    <p role="status">{ text::CHOOSE_COLUMNS }</p>
+                } else if done < total {
                     <progress max={total.to_string()} value={done.to_string()} aria-label={text::GRADES}></progress>
                 } else {
                     <div class="grades-summary">
-                        <p role="status"><b>{ self.title.clone() }</b>{ status }</p>
-                        { button.primary().view(on) }
+                        <p role="status"><b>{ self.title.clone() }</b>{ text::graded(tally.graded, tally.students) }</p>
+                        { Button::new(text::DOWNLOAD, GradesMsg::Save.into()).primary().view(on) }
                     </div>
-                    { for self.table.notes().into_iter().map(|note| html! { <p class="grades-note">{ note }</p> }) }
-                    if self.table.depends_on_guess() {
-                        <p class="grades-note">{ text::CHOOSE_THE_COLUMN }</p>
-                    }
-                    if !is_pending {
-                        { self.grades() }
-                    }
+                    <p class="grades-note">{ self.table.summary().join(" ") }</p>
+                    { self.grades() }
                 }
             </div>
         }
@@ -159,30 +134,23 @@ impl GradesDialog {
         }
     }
 
-    fn column_menu(&self, on: &Callback<Msg>) -> Html {
-        let chosen = self.table.chosen_column();
-        let onchange = on_event(on, |event: Event| {
-            let column = event.target_dyn_into::<HtmlSelectElement>()?.value().parse().ok();
-            Some(GradesMsg::Column(column))
-        });
-        let option = |column: usize| {
-            html! { <option value={column.to_string()} selected={chosen == Some(column)}>{ self.table.column_name(column) }</option> }
+    fn column_choice(&self, question: String, on: &Callback<Msg>) -> Html {
+        let option = |&column: &usize| {
+            let is_chosen = self.table.graded_columns().contains(&column);
+            checkbox(self.table.column_name(column), is_chosen, move || GradesMsg::ToggleColumn(column), on)
         };
         html! {
-            <label class="grades-column">
-                { text::STUDENTS_COLUMN }
-                <select key={self.list_number} {onchange}>
-                    <option value="" selected={chosen.is_none()}>{ text::AUTOMATIC_COLUMN }</option>
-                    { for (0..self.table.input_width().min(MAX_OFFERED_COLUMNS)).map(option) }
-                </select>
-            </label>
+            <div class="grades-columns" role="group" aria-label={text::STUDENTS_COLUMNS}>
+                <p>{ question }</p>
+                { for self.table.code_columns().iter().take(MAX_OFFERED_COLUMNS).map(option) }
+            </div>
         }
     }
 
     fn row(&self, tag: &'static str, cells: &[String]) -> Html {
         let (own, added) = cells.split_at(self.table.input_width());
         let own_cell = |(column, cell): (usize, &String)| {
-            html! { <@{tag} class={self.table.is_code_column(column).then_some("code")}>{ self.readable(cell) }</@> }
+            html! { <@{tag} class={self.table.code_columns().contains(&column).then_some("code")}>{ self.readable(cell) }</@> }
         };
         html! {
             <tr>
@@ -191,4 +159,9 @@ impl GradesDialog {
             </tr>
         }
     }
+}
+
+fn checkbox(label: String, checked: bool, msg: impl Fn() -> GradesMsg + 'static, on: &Callback<Msg>) -> Html {
+    let onchange = on_event(on, move |_: Event| Some(msg()));
+    html! { <label class="check"><input type="checkbox" {checked} {onchange} />{ label }</label> }
 }

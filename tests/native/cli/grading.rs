@@ -7,6 +7,8 @@ use std::fs;
 const CODES: &str = "Name\tCode\nZoë\tanswers=figure-8-2.2.2-2724\nÅsa\tanswers=figure-8-2.2.1-7299\n";
 const GRADED: &str = "Name\tCode\tpoints\tof\tremark\nZoë\tanswers=figure-8-2.2.2-2724\t3\t3\t\nÅsa\tanswers=figure-8-2.2.1-7299\t2\t3\t\n";
 
+const SUMMARY: &str = "codes.csv: note: Header: “Name, Code”. Graded columns: 2 “Code”.\n";
+
 const FULL: &str = "answers=figure-8-2.2.2-2724";
 const NO_LESSON: &str = "the code names no lesson, so it could belong to another one";
 const PRACTICE: &str = "practice=elected-2-71~1.3,applied-1-5:4,3325";
@@ -30,7 +32,7 @@ fn assert_graded_as(codes: impl AsRef<[u8]>, encode: fn(&str) -> Vec<u8>) {
     let folder = TestDir::new().with_file("codes.csv", codes);
     let printed = folder.run(&["result", "figure-8", "codes.csv", "-o", "marks.csv"], "");
     let output = "marks.csv: grades for 2 of 2 students\n".to_owned();
-    assert_eq!(printed, CliOutput { output, errors: String::new(), status: Some(1) });
+    assert_eq!(printed, CliOutput { output, errors: SUMMARY.to_owned(), status: Some(1) });
     let written = fs::read(folder.0.join("marks.csv")).expect("the marks");
     assert_eq!(written, encode(GRADED), "{}", String::from_utf8_lossy(&written));
 }
@@ -50,22 +52,24 @@ fn detects_separator_and_code_columns() {
     let print = |codes: &str| {
         let printed =
             TestDir::new().with_file("codes.txt", codes).run(&["result", "figure-8", "codes.txt"], "");
-        assert_eq!((printed.errors.as_str(), printed.status), ("", Some(0)));
+        assert_eq!(
+            (printed.errors.as_str(), printed.status),
+            ("codes.txt: note: Graded columns: 2.\n", Some(0))
+        );
         printed.output.replace(&format!("\"{NO_LESSON}\""), "…").replace(NO_LESSON, "…")
     };
     // The names contain commas. The second file names its separator, as Excel does.
     let codes = "\"Ek, Ann\";answers=2.2.2\nLi, Bo;answers=2.2.2\n";
     let graded = ";;points;of;remark\nEk, Ann;answers=2.2.2;3;3;…\nLi, Bo;answers=2.2.2;3;3;…\n";
     assert_eq!(print(codes), graded);
-    assert_eq!(print(&format!("sep=;\r\n{codes}")), graded);
-    // The best of several attempts counts, in whichever column it is.
-    assert_eq!(
-        graded_lines("figure-8", "answers=1.1.1,answers=2.2.2,Ann\n")[1],
-        format!(
-            "answers=1.1.1,answers=2.2.2,Ann,3,3,\"{NO_LESSON}; the best of several different codes counts; \
-             from column 2\""
-        )
-    );
+    assert_eq!(print(&format!("sep=;\r\n{codes}")), format!("sep=;\n{graded}"));
+}
+
+#[test]
+fn a_leading_id_is_quoted() {
+    let rest = format!("Code\nID7,{FULL}\n");
+    assert_eq!(graded_lines("figure-8", &format!("\u{feff}ID,{rest}"))[0], "\"ID\",Code,points,of,remark");
+    assert_eq!(graded_lines("figure-8", &format!("ID,{rest}"))[1], format!("ID7,{FULL},3,3,"));
 }
 
 /// Codes for practice questions contain commas, which are not column separators.
@@ -76,7 +80,7 @@ fn codes_of_exam_questions_are_read_one_a_line() {
         .with_file("codes.txt", format!("{code}\n"))
         .run(&["result", "practice=*2", "codes.txt"], "");
     let output = format!(",points,of,remark\n\"{code}\",1,2,\"elected-2-71, applied-1-5\"\n");
-    assert_eq!(printed, CliOutput { output, errors: String::new(), status: Some(1) });
+    assert_eq!((printed.output, printed.status), (output, Some(1)));
 }
 
 #[test]
@@ -118,6 +122,7 @@ fn finds_codes_inside_other_text() {
         ("It is answers=crashes-2.2.2-8720".into(), ",,this code belongs to the lesson crashes"),
         ("-".into(), ",,no code"),
         ("I forgot".into(), ",,no code"),
+        ("I had 3 of 3".into(), ",,no code"),
     ] {
         let lines = graded_lines("figure-8", &format!("Ann,{FULL}\nBo,\"{cell}\"\n"));
         assert!(lines[2].ends_with(&format!(",{added}")), "{}", lines[2]);
@@ -136,13 +141,13 @@ fn split_code_is_not_graded_by_its_first_part() {
 
 #[test]
 fn finds_header_below_titles_and_above_students_without_a_code() {
-    let codes = format!("Course,Distributed Systems\nName,Code\nBo,lost my code\nAnn,{FULL}\n");
+    let codes = format!("Distributed Systems,\nName,Code\nBo,lost my code\nAnn,{FULL}\n");
     let full = format!("Ann,{FULL},3,3,");
     assert_eq!(
         graded_lines("figure-8", &codes),
-        ["Course,Distributed Systems", "Name,Code,points,of,remark", "Bo,lost my code,,,no code", &full]
+        ["Distributed Systems,", "Name,Code,points,of,remark", "Bo,lost my code,,,no code", &full]
     );
-    let codes = format!("Kurs,Verteilte Systeme\nWer,Gruppe,Abgabe\nAnn,A,{FULL}\n");
+    let codes = format!("Kurs,Verteilte Systeme\nWer,Gruppe,Abgabe\nAnn,A,{FULL}\nBo,B,lost\n");
     assert_eq!(graded_lines("figure-8", &codes)[1], "Wer,Gruppe,Abgabe,points,of,remark");
 }
 
@@ -157,7 +162,8 @@ fn quotes_cells_that_could_become_formulas() {
         ("say \"\"hi\"\"", "\"say \"\"hi\"\"\""),
         ("well-known; fine", "well-known; fine"),
     ] {
-        let lines = graded_lines("figure-8", &format!("Name,Code,Comment\nAnn,{FULL},\"{cell}\"\n"));
+        let lines =
+            graded_lines("figure-8", &format!("Name,Code,Comment\nAnn,{FULL},\"{cell}\"\nBo,lost,\n"));
         assert_eq!(lines[1], format!("Ann,{FULL},{written},3,3,"));
     }
 }
@@ -204,7 +210,7 @@ fn a_markdown_fence_is_not_a_student() {
         let folder = TestDir::new().with_file("codes.csv", format!("{start}\n{list}{end}"));
         let output = format!("Name,Code,points,of,remark\nAnn,{FULL},3,3,\n");
         let printed = folder.run(&["result", "figure-8", "codes.csv"], "");
-        assert_eq!(printed, CliOutput { output, errors: String::new(), status: Some(0) });
+        assert_eq!(printed, CliOutput { output, errors: SUMMARY.to_owned(), status: Some(0) });
     }
 }
 
@@ -234,7 +240,7 @@ fn page_with(content: &str) -> String {
 fn a_released_page_with_a_title_is_graded_under_its_name() {
     let fixture: serde_json::Value =
         serde_json::from_str(include_str!("../../released/titled_page.json")).unwrap();
-    let code = raftglass_run::student_result::code_of_lesson(Some("week 2"), &[1]);
+    let code = raftglass_run::student_result::code_of_lesson(Some("week 2"), &[1], None);
     let folder = TestDir::new().with_file("page.html", page_with(&fixture["content"].to_string()));
     let printed = folder.run(&["result", "page.html", &code], "");
     assert_eq!(printed.output, "page.html: code 1: ok: 1 of 1 questions answered correctly\n");
@@ -243,7 +249,7 @@ fn a_released_page_with_a_title_is_graded_under_its_name() {
 #[test]
 fn a_saved_page_or_a_copy_stands_for_the_script() {
     let (page, content) = released_page("custom");
-    let code = raftglass_run::student_result::code_of_lesson(Some("week 1"), &[1]);
+    let code = raftglass_run::student_result::code_of_lesson(Some("week 1"), &[1], None);
     let grade = |file: &str, text: &str| {
         TestDir::new().with_file(file, text).run(&["result", file, &code], "").output
     };
@@ -282,5 +288,5 @@ fn a_saved_page_names_its_built_in_task_or_its_problem() {
 fn an_intact_code_needs_no_prefix() {
     let lines = graded_lines("figure-8", "Name,Code\nA,figure-8-2.2.2-2724\nB,figure-8-2.2.1-2724\n");
     assert_eq!(lines[1], "A,figure-8-2.2.2-2724,3,3,");
-    assert!(lines[2].starts_with("B,figure-8-2.2.1-2724,,,"), "{lines:?}");
+    assert!(lines[2].starts_with("B,figure-8-2.2.1-2724,,,the code is incomplete"), "{lines:?}");
 }

@@ -2,6 +2,7 @@
 
 use super::harness::{CliOutput, TestDir};
 use raftglass_run::student_result::code_of_lesson;
+use raftglass_script::script::Script;
 use std::fs;
 
 const FULL: &str = "answers=figure-8-2.2.2-2724";
@@ -9,8 +10,33 @@ const TWO: &str = "answers=figure-8-2.2.1-7299";
 const ZERO: &str = "answers=figure-8-1.1.1-1771";
 const LESSON: &str = "// Week 7: quorums\nraftglass servers=3\n? How many?\n- One\n+ Two\n> Done.\n";
 
+const PRACTICE: &str = "practice=elected-2-71~1.3,applied-1-5:4,3325";
+
 fn grade(list: &str) -> CliOutput {
-    TestDir::new().with_file("list.csv", list).run(&["result", "figure-8", "list.csv"], "")
+    grade_columns("figure-8", list, &[])
+}
+
+fn grade_columns(task: &str, list: &str, columns: &[&str]) -> CliOutput {
+    let mut words = vec!["result", task, "list.csv"];
+    words.extend(columns.iter().flat_map(|column| ["--column", column]));
+    TestDir::new().with_file("list.csv", list).run(&words, "")
+}
+
+fn fixture(name: &str) -> String {
+    fs::read_to_string(format!("{}/tests/fixtures/lists/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+fn assert_asks(printed: &CliOutput, reason: &str) {
+    assert_eq!((&*printed.output, printed.status), ("", Some(2)), "{printed:?}");
+    assert!(printed.errors.contains(reason) && printed.errors.contains("--column"), "{printed:?}");
+}
+
+/// Asserts that the printed rows end with these texts.
+fn assert_endings(printed: &CliOutput, endings: &[&str]) {
+    assert_eq!(printed.output.lines().count(), endings.len(), "{printed:?}");
+    for (row, ending) in printed.output.lines().zip(endings) {
+        assert!(row.ends_with(ending), "{row}: {printed:?}");
+    }
 }
 
 /// Returns the cells below the heading `name` in a table that is separated by tabs.
@@ -21,47 +47,61 @@ fn column<'a>(table: &'a str, name: &str) -> Vec<&'a str> {
 }
 
 #[test]
-fn questions_and_model_answers_are_ignored_in_any_language() {
-    for [question, response, model] in
-        [["Question 1", "Response 1", "Right answer 1"], ["Kysymys", "Vastaus", "Oikea vastaus"]]
-    {
-        for (responses, points) in
-            [([TWO, ZERO, "-"], ["2", "0", "", ""]), ([FULL, FULL, "-"], ["3", "3", "", ""])]
-        {
-            let rows = responses.map(|code| format!("Ann\tFor example {TWO}\t{code}\t{FULL}\n")).concat();
-            let printed = grade(&format!("Id\t{question}\t{response}\t{model}\n{rows}Absent\t-\t-\t-\n"));
-            assert_eq!(column(&printed.output, "points"), points);
-            assert_eq!(printed.status, Some(1));
-            assert!(printed.errors.contains(&format!("Graded columns: 3 “{response}”.")), "{printed:?}");
-            assert!(printed.errors.contains(&format!("2 “{question}”, 4 “{model}”")), "{printed:?}");
-        }
-    }
+fn a_code_in_the_feedback_earns_no_points() {
+    let list = fixture("feedback.csv");
+    let folder = TestDir::new().with_file("list.csv", &list);
+    assert_asks(
+        &folder.run(&["result", "figure-8", "list.csv", "-o", "out.csv"], ""),
+        "2 “Code”, 3 “Feedback”",
+    );
+    assert!(!folder.0.join("out.csv").exists());
+    assert_endings(&grade_columns("figure-8", &list, &["Code"]), &["remark", ",3,3,", ",2,3,"]);
 }
 
 #[test]
-fn a_model_answer_is_ignored_if_nobody_has_answered() {
-    let printed = grade(&format!("Nimi\tVastaus 1\tOikea vastaus 1\nAnn\t-\t{FULL}\nBo\tlost\t{FULL}\n"));
-    assert_eq!((column(&printed.output, "points"), printed.status), (vec!["", ""], Some(1)));
-    for remark in column(&printed.output, "remark") {
-        assert!(remark.starts_with("column 3 (Oikea vastaus 1) was taken for a model answer"), "{remark}");
-    }
+fn questions_and_model_answers_need_a_choice() {
+    let rows = [TWO, ZERO, "-"].map(|code| format!("Ann\tFor example {TWO}\t{code}\t{FULL}\n")).concat();
+    let list = format!("Id\tKysymys\tVastaus\tOikea vastaus\n{rows}Absent\t-\t-\t-\n");
+    assert_asks(&grade(&list), "2 “Kysymys”, 3 “Vastaus”, 4 “Oikea vastaus”");
+    let printed = grade_columns("figure-8", &list, &["Vastaus"]);
+    assert_eq!((column(&printed.output, "points"), printed.status), (vec!["2", "0", "", ""], Some(1)));
+    assert_eq!(column(&printed.output, "remark"), ["", "", "no code", "no code"]);
 }
 
 #[test]
-fn one_odd_cell_does_not_change_the_other_rows() {
+fn a_lone_column_that_repeats_one_code_needs_a_choice_beside_further_columns() {
+    for rest in ["", &format!("Bo\tlost\t{FULL}\n"), &format!("Bo\tlost\tIt is {FULL}.\nAbsent\t-\t-\n")] {
+        let printed = grade(&format!("Name\tResponse 1\tRight answer 1\nAnn\t-\t{FULL}\n{rest}"));
+        assert_asks(&printed, "Column 3 “Right answer 1” repeats one code");
+    }
+    assert_eq!(column(&grade(&format!("Name\tCode\nA\t{FULL}\nB\t{FULL}")).output, "points"), ["3", "3"]);
+}
+
+#[test]
+fn only_intact_codes_call_for_a_choice() {
     let typo = &FULL[..FULL.len() - 1];
-    for (rows, points) in [
-        (format!("A\t{FULL}\t\nB\t{FULL}\tMy first try was {TWO}\nC\t{FULL}\t"), ["3", "3", "3"]),
-        (format!("A\t{FULL}\n{FULL}\t{FULL}\nC 3\t{FULL}"), ["3", "3", "3"]),
-        (format!("A\t{TWO}\t{typo}\nB\t{ZERO}\t{FULL}\nC\t-\t{FULL}"), ["2", "0", ""]),
-        (format!("A\tIt starts with answers=\t{FULL}\n").repeat(3), ["3", "3", "3"]),
-    ] {
-        assert_eq!(
-            column(&grade(&format!("Name\tFirst\tSecond\n{rows}")).output, "points"),
-            points,
-            "{rows}"
-        );
-    }
+    let printed =
+        grade(&format!("Name\tQuestion\tCode\nA\tIt starts with answers=\t{TWO}\nB\t{typo}\t{ZERO}"));
+    assert_eq!(column(&printed.output, "points"), ["2", "0"]);
+    assert!(printed.errors.contains("Graded columns: 3 “Code”."), "{printed:?}");
+    assert_asks(&grade(&format!("Name\tA\tB\nA\t{TWO}\tanswers=crashes-2.2.2-8720\n")), "2 “A”, 3 “B”");
+}
+
+#[test]
+fn pasted_text_needs_a_choice_only_if_a_row_has_two_codes() {
+    let printed = grade(&format!("Ann\t{FULL}\tA\n{TWO}\tBo\tB\nCy\tC\t{FULL}\n"));
+    assert_eq!(column(&printed.output, "points"), ["3", "2", "3"]);
+    assert_asks(&grade(&format!("Ann\t{TWO}\t{FULL}\nBo\t{ZERO}\t\n")), "2, 3.");
+}
+
+#[test]
+fn the_best_code_of_the_chosen_columns_counts() {
+    let rows = format!("A\t{ZERO}\t{TWO}\t{FULL}\nB\t{ZERO}\tAgain ({ZERO})\t{FULL}\nC\t\t{TWO}\t{FULL}\n");
+    let printed = grade_columns("figure-8", &format!("Name\tFirst\tSecond\tModel\n{rows}"), &["First", "3"]);
+    assert_eq!(column(&printed.output, "points"), ["2", "0", "2"]);
+    assert_eq!(column(&printed.output, "remark"), ["the best of several different codes counts", "", ""]);
+    let summary = "Header: “Name, First, Second, Model”. Graded columns: 2 “First”, 3 “Second”.";
+    assert_eq!(printed.errors, format!("list.csv: note: {summary}\n"));
 }
 
 #[test]
@@ -71,7 +111,7 @@ fn a_teacher_can_name_the_column() {
     let run = |name| folder.run(&["result", "figure-8", "list.csv", "--column", name], "");
     for printed in ["last try", "3"].map(run) {
         assert_eq!(column(&printed.output, "points"), ["3", "3"]);
-        assert_eq!((&*printed.errors, printed.status), ("", Some(0)));
+        assert_eq!(printed.status, Some(0));
     }
     for printed in ["try", "0", "4"].map(run) {
         assert!(
@@ -82,80 +122,116 @@ fn a_teacher_can_name_the_column() {
 }
 
 #[test]
-fn a_class_with_one_code_is_graded_with_a_note() {
-    for model in ["", "-", FULL] {
-        let rows = format!("Ann\t{FULL}\t{model}\n").repeat(2);
-        let printed = grade(&format!("Name\tResponse 1\tRight answer 1\n{rows}"));
-        assert_eq!(column(&printed.output, "points"), ["3", "3"]);
-        assert!(printed.errors.contains("not a model answer"), "{printed:?}");
+fn a_practice_code_takes_no_number_but_its_check_digits() {
+    let grade = |list: &str| grade_columns("practice=*2", list, &["Code"]);
+    let graded = "1,2,\"elected-2-71, applied-1-5\"";
+    let rows = [format!("3325\",0,A,{graded}"), format!("3325\",,B,{graded}")];
+    let list = fixture("practice-then-number.csv");
+    for list in [list.replace('"', ""), list] {
+        assert_endings(&grade(&list), &["Group,points,of,remark", &rows[0], &rows[1]]);
     }
-}
-
-#[test]
-fn columns_that_cannot_be_told_apart_give_no_points() {
-    for students in [1, 3] {
-        let printed = grade(&format!("Name\tA\tB\n{}", format!("Ann\t{TWO}\t{FULL}\n").repeat(students)));
-        assert_eq!(column(&printed.output, "points"), vec![""; students]);
-        assert!(
-            printed.output.contains("column 2 (A) would score 2; column 3 (B) would score 3"),
-            "{printed:?}"
-        );
-        assert_eq!(printed.status, Some(2));
-    }
-}
-
-#[test]
-fn only_different_codes_in_a_row_get_a_remark() {
-    let printed = grade(&format!("Name\tFirst\tSecond\nAnn\t{TWO}\t{FULL}\nBo\t{ZERO}\tAgain ({ZERO})\n"));
-    assert_eq!(column(&printed.output, "points"), ["3", "0"]);
-    let remarks = column(&printed.output, "remark");
-    assert_eq!(remarks[0], "the best of several different codes counts; from column 3 (Second)");
-    assert_eq!(remarks[1], "");
-}
-
-#[test]
-fn a_row_whose_columns_disagree_names_the_one_that_counted() {
-    let rows = format!("A\t{TWO}\t\nB\tThe page did not load\tIt is {FULL}\nC\t{FULL}\t{FULL}\nD\t\t\n");
-    let folder = TestDir::new().with_file("list.csv", format!("Name\tCode\tFeedback\n{rows}"));
-    let guessed = folder.run(&["result", "figure-8", "list.csv"], "");
-    assert_eq!((column(&guessed.output, "points"), guessed.status), (vec!["2", "3", "3", ""], Some(1)));
-    assert_eq!(
-        column(&guessed.output, "remark"),
-        ["from column 2 (Code)", "from column 3 (Feedback)", "", "no code"]
+    let again = grade(&fixture("practice-graded-again.csv"));
+    assert_endings(&again, &["remark,points,of,remark", &format!("3325\",{graded},{graded}")]);
+    let unchecked = PRACTICE.replace(",3325", "");
+    let numbered = grade(&format!("Name,Code,Number\nA,\"{unchecked}\",1234\nB,{PRACTICE},elected-2-72\n"));
+    assert_endings(
+        &numbered,
+        &["remark", &format!(":4\",1234,{graded}"), &format!("3325\",elected-2-72,{graded}")],
     );
-    assert_eq!(guessed.errors.matches("--column").count(), 1, "{guessed:?}");
+}
+
+#[test]
+fn a_split_practice_code_with_a_typo_gets_no_points() {
+    let printed = grade_columns("practice=*2", &format!("Ann,{}\n", PRACTICE.replace(":4", ":3")), &[]);
     assert!(
-        guessed.errors.contains("Automatic, suits lists in which students answered in different columns")
-    );
-    let chosen = folder.run(&["result", "figure-8", "list.csv", "--column", "Code"], "");
-    assert_eq!(column(&chosen.output, "points"), ["2", "", "3", ""]);
-    assert_eq!(
-        column(&chosen.output, "remark"),
-        ["", "the student's cell has nothing to grade", "", "no code"]
-    );
-    assert_eq!(chosen.errors, "");
-}
-
-#[test]
-fn a_row_names_an_ignored_column_only_if_that_would_score_more() {
-    let rows = [FULL, ZERO, "-"].map(|code| format!("A\t{code}\t{TWO}\n")).concat();
-    let printed = grade(&format!("Name\tCode\tExample\n{rows}"));
-    assert_eq!(
-        column(&printed.output, "remark"),
-        [
-            "from column 2 (Code)",
-            "from column 2 (Code); column 3 (Example) would score 2",
-            "column 3 (Example) would score 2"
-        ]
+        printed.output.contains(",3325,,,the code is incomplete") && printed.status == Some(2),
+        "{printed:?}"
     );
 }
 
 #[test]
-fn a_single_student_gets_no_note_about_all_rows() {
-    let printed = grade(&format!("Name\tGrade\tResponse 1\nAnn\t-\t{FULL}\n"));
-    assert_eq!((column(&printed.output, "points"), printed.status), (vec!["3"], Some(0)));
-    assert!(printed.output.contains("may be a model answer"), "{printed:?}");
-    assert!(printed.errors.contains("--column") && !printed.errors.contains("same code"), "{printed:?}");
+fn the_output_can_be_graded_again() {
+    for list in [format!("sep=;\nID;Code\nZoë;{TWO}\nBo;\n"), format!("Ann;{TWO}\nBo;\n")] {
+        let again = grade_columns("figure-8", &grade(&list).output, &["2"]);
+        let rows = Vec::from_iter(again.output.lines().rev().take(3));
+        assert_eq!(rows[0], "Bo;;;;no code;;;no code");
+        assert!(rows[1].ends_with(";2;3;;2;3;") && rows[2].ends_with("remark;points;of;remark"), "{again:?}");
+    }
+}
+
+#[test]
+fn a_first_student_without_a_code_is_not_the_header() {
+    let list = fixture("first-row-without-code.csv");
+    let printed = grade(&list);
+    assert_endings(&printed, &["here,points,of,remark", ",,,no code", ",3,3,"]);
+    assert!(printed.errors.contains("Header: “Timestamp, Username, Paste your result here”."), "{printed:?}");
+    assert_eq!(printed.status, Some(1));
+    for (first, second) in [
+        ("a@example.org\tlost my code", "b@example.org"),
+        ("1234\tlost my code", "5678"),
+        ("s1234\tlost my code", "s5678"),
+        ("31 January 2027 9:01 AM\tlost my code", "1 February 2027 2:30 PM"),
+        ("Ann\t-", "Bo"),
+        ("Ann\t", "Bo"),
+    ] {
+        let printed = grade(&format!("{first}\n{second}\t{FULL}\n"));
+        assert_eq!(column(&printed.output, "remark"), ["no code", ""], "{first}");
+    }
+    // Nothing tells this row from a header, so the teacher has to see it.
+    let printed = grade(&format!("Ann\tlost my code\nBo\t{FULL}\n"));
+    assert!(printed.errors.contains("Header: “Ann, lost my code”."), "{printed:?}");
+}
+
+#[test]
+fn further_heading_rows_stay_in_the_count_and_name_columns() {
+    let list = fixture("three-heading-rows.csv");
+    for columns in [&[][..], &["Q2"], &["Paste your result code"]] {
+        let printed = grade_columns("figure-8", &list, columns);
+        assert_endings(&printed, &["Q2,points,of,remark", ",,,no code", ",,,no code", ",3,3,", ",3,3,"]);
+        assert_eq!(printed.status, Some(1));
+    }
+}
+
+#[test]
+fn headings_with_numbers_or_gaps_are_still_the_header() {
+    for (header, student) in [
+        ("Q1\tGrade/10.00\tResponse 1", "Student 1\t10.00"),
+        ("1. Student number\t2. Group\t3. Code", "1234\t7"),
+        ("\tName\tCode", "0\tAnn"),
+        ("Name\tGroup\tCode\tComment", "Ann\tA"),
+    ] {
+        let printed = grade(&format!("Week 5\t\t\n{header}\n{student}\t{TWO}\n{student}\t{ZERO}\tlate\n"));
+        assert!(printed.output.contains(&format!("\n{header}\t")), "{printed:?}");
+        assert_eq!(column(&printed.output, "points"), ["2", "0"], "{header}");
+    }
+}
+
+#[test]
+fn a_code_of_another_key_gets_points_only_on_request() {
+    let quiz = fixture("quiz.raft");
+    let key = Script::parse(&quiz).unwrap().questions().unwrap();
+    let [right, wrong] = [[1, 1], [2, 2]].map(|given| code_of_lesson(Some("quiz"), &given, Some(&key)));
+    let list = format!("Name\tCode\nA\t{right}\nB\t{wrong}\nEarlier release\tanswers=quiz-1.1-5029\n");
+    let run = |script: &str, words: &[&str]| {
+        let folder = TestDir::new().with_file("quiz.raft", script).with_file("list.csv", &list);
+        folder.run(&[&["result", "quiz.raft"], words].concat(), "")
+    };
+    let reworded = quiz.replace("+ Two", "+ Two of them").replace("- No", "- No\n- Maybe");
+    assert_eq!(column(&run(&reworded, &["list.csv"]).output, "points"), ["2", "0", "2"]);
+
+    let reordered = quiz.replace("+ Two\n- Three", "- Three\n+ Two").replace("+ Yes\n- No", "- No\n+ Yes");
+    let refused = run(&reordered, &["list.csv"]);
+    assert_eq!((column(&refused.output, "points"), refused.status), (vec!["", "", "0"], Some(2)));
+    assert!(column(&refused.output, "remark")[0].ends_with("another answer key"), "{refused:?}");
+    for printed in [refused, run(&reordered, &[&right])] {
+        assert!(printed.errors.contains("--current-key") && printed.status == Some(2), "{printed:?}");
+    }
+
+    let corrected = quiz.replace("- No", "+ No");
+    let regraded = run(&corrected, &["list.csv", "--current-key"]);
+    assert_eq!((column(&regraded.output, "points"), regraded.status), (vec!["2", "1", "2"], Some(1)));
+    assert!(column(&regraded.output, "remark")[1].starts_with("graded with the current key"), "{regraded:?}");
+    assert_eq!(run(&corrected, &[&right, "--current-key"]).status, Some(0));
 }
 
 #[test]
@@ -195,7 +271,7 @@ fn an_unclosed_quote_affects_only_its_row() {
 #[test]
 fn a_script_without_a_name_remarks_on_another_name() {
     let codes =
-        ["week-7-quorums", "crashes"].map(|name| format!("A\t{}\n", code_of_lesson(Some(name), &[2])));
+        ["week-7-quorums", "crashes"].map(|name| format!("A\t{}\n", code_of_lesson(Some(name), &[2], None)));
     let folder = TestDir::new().with_file("lesson.raft", LESSON).with_file("list.csv", codes.concat());
     let printed = folder.run(&["result", "lesson.raft", "list.csv"], "");
     let remark = "the code names the lesson crashes. Check that it is this one";
@@ -213,8 +289,10 @@ fn an_encoding_that_garbles_the_lessons_name_changes_no_points() {
         ("übung", "u\u{308}bung".as_bytes()),
     ] {
         let mut list = Vec::new();
-        for (lesson, answer) in [(name, 2), (name, 1), ("第八周", 2)] {
-            let code = code_of_lesson(Some(lesson), &[answer]);
+        let key = Script::parse(LESSON).unwrap().questions().unwrap();
+        for (lesson, answer, key) in [(name, 2, Some(&key[..])), (name, 1, None), ("第八周", 2, Some(&key))]
+        {
+            let code = code_of_lesson(Some(lesson), &[answer], key);
             let (_, end) = code.split_once(lesson).unwrap();
             list.extend([b"Ann\tanswers=", garbled, end.as_bytes(), b"\n"].concat());
         }

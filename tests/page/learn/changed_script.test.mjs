@@ -55,3 +55,17 @@ test("the notes of a script can be watched again after a reload", async (t) => {
   await press(page, "Watch from the beginning");
   await shows(page, "The first note.");
 });
+
+test("an attempt with persist starts again with a notice once its answers are reordered", async (t) => {
+  let answers = "+ Two\n- Three";
+  const respondInstead = (file) => file === "quiz.raft" && { body: `raftglass servers=3\n? How many?\n${answers}\n? Sure?\n+ Yes\n- No\n> The end.` };
+  const { page } = await openCluster(t, { query: "?embed&script-url=quiz.raft&speed=10&persist=named&id=quiz", respondInstead });
+  await press(page, "Two");
+  await shows(page, "Sure?");
+  answers = "- Three\n+ Two";
+  await reload(page);
+  await page.getByText("A question that you answered has changed").waitFor();
+  await press(page, "Two");
+  await press(page, "Yes");
+  await shows(page, /2 of 2 questions/);
+});

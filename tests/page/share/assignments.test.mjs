@@ -178,59 +178,59 @@ test("a pasted lesson's page has a name, and shows the grades of a wide list wit
 
   const rows = [code, "answers=figure-8-2.2.2-2724"].map((response) => `${"student@example.edu,".repeat(9)}${response},${code}\n`);
   await dropFile(page, `${"Mail,".repeat(9)}Response 1,Right answer 1\n${rows.join("")}`, "list.csv");
-  await page.getByRole("button", { name: "Show grades" }).click();
+  await page.getByRole("checkbox", { name: "Response 1" }).check();
   assert.deepEqual((await gradedRows(page)).map((row) => row.split("|")[0]), ["1", ""]);
-  assert.match((await page.locator(".grades-note").allInnerTexts()).join(" "), /Graded.*Response 1.*Ignored.*Right answer 1/);
+  assert.match((await page.locator(".grades-note").allInnerTexts()).join(" "), /^Header: “Mail, .* Graded columns: 10 “Response 1”\.$/);
   for (const width of [1280, 390]) {
     await page.setViewportSize({ width, height: 800 });
     const box = await page.locator(".grades-table").boundingBox();
     const remark = await page.getByRole("cell", { name: "this code belongs" }).boundingBox();
     assert.ok(remark.x + remark.width <= box.x + box.width, `at ${width} px`);
   }
-  await page.getByLabel("Students' column").selectOption("11 “Right answer 1”");
+  await page.getByRole("checkbox", { name: "11 “Right answer 1”" }).check();
   await page.getByText("Graded: 2 of 2.").waitFor();
-  await page.getByLabel("Students' column").selectOption("Automatic");
-  await page.getByRole("cell", { name: "column 11 (Right answer 1) would score 1" }).waitFor();
 });
 
-test("grades that depend on the column appear only after the teacher confirms it, for each list", async (t) => {
+test("a list with codes in several columns is graded only after the teacher has chosen, for each list", async (t) => {
   const page = await (await offlineProfile(t))(SINGLE_FILE, "?lesson=figure-8");
   await shows(page, /./);
   const [full, two] = ["answers=figure-8-2.2.2-2724", "answers=figure-8-2.2.1-7299"];
   const list = `Name,Code,Feedback\nA,${two},\nB,The page did not load,The right code is ${full}\n`;
-  const [menu, confirm] = [page.getByLabel("Students' column"), page.getByRole("button", { name: "Show grades" })];
+  const columns = page.getByRole("group", { name: "Students' columns" });
   const points = async () => (await gradedRows(page)).map((row) => row.split("|")[0]);
-  const assertAsks = async () => {
-    await confirm.waitFor();
-    assert.equal(await menu.inputValue(), "");
+  const assertAsks = async (reason) => {
+    await columns.getByText(reason).waitFor();
+    await page.getByText("Choose the columns that the students wrote.").waitFor();
+    assert.equal(await columns.locator(":checked").count(), 0);
     assert.equal(await page.locator(".grades table").or(page.getByText("Download as CSV")).count(), 0);
   };
 
   await dropFile(page, list, "list.csv");
-  await assertAsks();
+  await assertAsks("2 “Code”, 3 “Feedback”");
   assert.deepEqual(await violations(page, ".grades"), []);
-  await confirm.click();
-  assert.deepEqual(await points(), ["2", "3"]);
-  const download = await readFile(await savePage(t, page, "Download as CSV"), "utf8");
-  assert.match(download, /^B,.*,3,3,from column 3 \(Feedback\)$/m);
-  assert.equal(await page.getByText("Automatic suits lists in which students answered in different columns").count(), 1);
-
-  await page.keyboard.press("Escape");
-  await dropFile(page, list, "list.csv");
-  await assertAsks();
-  for (const key of ["Tab", "ArrowDown", "ArrowDown", "Tab"]) await page.keyboard.press(key);
-  assert.equal(await page.locator(".grades table").count(), 0);
-  await page.keyboard.press("Enter");
+  for (const key of ["Tab", "Space"]) await page.keyboard.press(key);
   assert.deepEqual(await points(), ["2", ""]);
-  assert.equal(await page.locator(":focus").innerText(), "Download as CSV");
+  assert.match(await readFile(await savePage(t, page, "Download as CSV"), "utf8"), /^B,.*,,,no code$/m);
+  await columns.getByLabel("Code").uncheck();
+  await assertAsks("Several columns");
 
-  // The dialog is still open, and its menu must not keep the previous list's column.
-  await dropFile(page, `Name,First,Second\nC,${two},${full}\nD,${full},${two}\n`, "other.csv");
-  await assertAsks();
-  await dropFile(page, `Name,Code,Again\nE,${two},${two}\nF,${full},${full}\n`, "same.csv");
-  assert.deepEqual(await points(), ["2", "3"]);
-
+  // The dialog is still open, and must not keep the previous list's column.
+  await columns.getByLabel("Code").check();
   await dropFile(page, `Name,Grade,Response 1\nG,-,${full}\n`, "single.csv");
-  await assertAsks();
-  assert.equal(await page.getByText("the same code").count(), 0);
+  await assertAsks("may be a model answer");
+  await dropFile(page, `Name,Code,Group\nE,${two},A\nF,${full},B\n`, "plain.csv");
+  assert.deepEqual([await points(), await columns.count()], [["2", "3"], 0]);
+});
+
+test("a code of another key is graded only on request", async (t) => {
+  const open = await offlineProfile(t);
+  const code = await take(await open(await handOut(t)), "Two");
+  const teacher = await open(SINGLE_FILE, "?seed=1");
+  await dropFile(teacher, LESSON.replace("- Two", "+ Two"), "lesson.raft");
+  await shows(teacher, "First.");
+  await paste(teacher, `A\t${code}`);
+  assert.match((await gradedRows(teacher))[0], /^\|\|.*another answer key\|A$/);
+  await teacher.getByRole("checkbox", { name: "Grade with the current key" }).check();
+  await teacher.getByText("Graded: 1 of 1.").waitFor();
+  assert.match((await gradedRows(teacher))[0], /^1\|1\|graded with the current key/);
 });

@@ -19,6 +19,13 @@ pub struct QuizQuestion {
     pub right: Vec<bool>,
 }
 
+/// The point up to which a script is run for its answers.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Until {
+    LastAnswer,
+    End,
+}
+
 impl Script {
     /// Returns the questions that have answers, in source order. Runs the script if any answer depends on the
     /// run.
@@ -27,15 +34,18 @@ impl Script {
     /// Returns a [`Failure`] if the script has to be run and fails, or if an answer has not been evaluated
     /// after 5,000,000 events.
     pub fn questions(&self) -> Result<Vec<QuizQuestion>, Failure> {
-        self.questions_within(MAX_EVENTS)
+        self.questions_within(MAX_EVENTS, Until::End)
     }
 
-    fn questions_within(&self, max_events: u64) -> Result<Vec<QuizQuestion>, Failure> {
-        let judged = if self.lines.iter().any(|line| matches!(line, Line::Guess { .. })) {
-            self.evaluate_answers(max_events)?
-        } else {
-            BTreeMap::new()
-        };
+    /// Returns the same as [`Script::questions`], but neither runs nor checks the lines after the last evaluated
+    /// answer.
+    #[doc(hidden)]
+    pub fn answer_key(&self) -> Result<Vec<QuizQuestion>, Failure> {
+        self.questions_within(MAX_EVENTS, Until::LastAnswer)
+    }
+
+    fn questions_within(&self, max_events: u64, until: Until) -> Result<Vec<QuizQuestion>, Failure> {
+        let judged = self.evaluate_answers(max_events, until)?;
         let mut questions: Vec<QuizQuestion> = Vec::new();
         for (number, line) in self.lines.iter().enumerate() {
             let right = match line {
@@ -54,19 +64,23 @@ impl Script {
     }
 
     /// Runs the script and returns whether each `answer … when …` line is correct, keyed by line index.
-    fn evaluate_answers(&self, max_events: u64) -> Result<BTreeMap<usize, bool>, Failure> {
-        let (mut world, mut runner) = (self.world()?, Runner::new(self));
+    fn evaluate_answers(&self, max_events: u64, until: Until) -> Result<BTreeMap<usize, bool>, Failure> {
+        let guesses = self.lines.iter().filter(|line| matches!(line, Line::Guess { .. })).count();
         let mut judged = BTreeMap::new();
+        if guesses == 0 {
+            return Ok(judged);
+        }
+        let (mut world, mut runner) = (self.world()?, Runner::new(self));
         let mut running = true;
         while running && world.events() <= max_events {
             running = runner.advance(&mut world)?;
             judged.extend(runner.judged().iter().map(|answer| (answer.line, answer.right)));
+            if until == Until::LastAnswer && judged.len() == guesses {
+                break;
+            }
         }
-        let is_open = |(number, line): (usize, &Line)| {
-            matches!(line, Line::Guess { .. }) && !judged.contains_key(&number)
-        };
         // Waits after the last evaluated answer cannot change a grade.
-        if running && self.lines.iter().enumerate().any(is_open) {
+        if running && judged.len() < guesses {
             let why = WhyFailed::TooManyEvents(max_events);
             return Err(Failure::new(runner.line() + 1, Place::of(&world), why));
         }
@@ -104,7 +118,7 @@ wait 60ms
     fn questions_within_1000_events(lines: &str) -> Result<Vec<QuizQuestion>, Failure> {
         Script::parse(&format!("raftglass servers=3\nelect S1\n{lines}"))
             .expect("a script")
-            .questions_within(1000)
+            .questions_within(1000, Until::End)
     }
 
     #[test]
@@ -114,6 +128,14 @@ wait 60ms
             let failure = questions_within_1000_events(&lines).expect_err("it does not finish");
             assert_eq!((failure.line, failure.why), (line, WhyFailed::TooManyEvents(1000)));
         }
+    }
+
+    #[test]
+    fn the_answer_key_needs_no_line_after_the_last_answer() {
+        let text = format!("raftglass servers=3\nelect S1\n{QUESTION}wait 10ms\n> Done.\nexpect S2 leader\n");
+        let script = Script::parse(&text).expect("a script");
+        assert_eq!(script.answer_key(), Ok(vec![QuizQuestion { line: 2, right: vec![true, false] }]));
+        assert!(script.questions().is_err());
     }
 
     #[test]

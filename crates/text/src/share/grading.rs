@@ -11,22 +11,18 @@ pub const NO_TASK: Label = label!(
 );
 pub const SEVERAL_CODES: Label = label!("the best of several different codes counts");
 pub const OPEN_QUOTE: Label = label!("this row has an unclosed quotation mark");
-pub const STUDENTS_COLUMN: Label = label!("Students' column");
-pub const AUTOMATIC_COLUMN: Label = label!("Automatic");
-pub const CONFIRM_COLUMN: Label =
-    label!("The points depend on the column. Confirm which one the students wrote.");
-pub const SHOW_GRADES: Label = label!("Show grades");
-pub const NAME_THE_COLUMN: Label = label!(
-    "To choose the students' column, pass its heading or number to --column. The default, Automatic, suits lists in which \
-     students answered in different columns."
+pub const STUDENTS_COLUMNS: Label = label!("Students' columns");
+pub const CHOOSE_COLUMNS: Label = label!("Choose the columns that the students wrote.");
+pub const NAME_THE_COLUMNS: Label =
+    label!("Pass the heading or number of each column that the students wrote to --column.");
+pub const OTHER_KEY: Label = label!("this code comes from a version of the lesson with another answer key");
+pub const REGRADED: Label =
+    label!("graded with the current key, which differs from the one that the student saw");
+pub const USE_CURRENT_KEY: Label =
+    label!("Grade with the current key: I have corrected it, and moved no answer");
+pub const PASS_CURRENT_KEY: Label = label!(
+    "Grade with the version that you handed out. If you have corrected the key and moved no answer, pass --current-key."
 );
-pub const CHOOSE_THE_COLUMN: Label = label!(
-    "If all students answered in one column, choose it above. Automatic suits lists in which students answered in \
-     different columns."
-);
-pub const NOTHING_TO_GRADE: Label = label!("the student's cell has nothing to grade");
-pub const UNCLEAR_COLUMN: Label = label!("it is unclear which column the student wrote");
-pub const SAME_CODE: Label = label!("All rows have the same code. Check that it is not a model answer.");
 pub const CODE_IN_HEADING: Label = label!("A code in the headings was not graded.");
 pub const GARBLED_CODE: Label =
     label!("the list's encoding may have changed this code. Save the list as CSV UTF-8");
@@ -53,24 +49,16 @@ pub fn graded_columns(columns: &str) -> String {
     t!("Graded columns: {columns}.", columns)
 }
 
-pub fn ignored_columns(columns: &str) -> String {
-    t!("Ignored as a question or model answer, because it repeats one code: {columns}.", columns)
+pub fn header(headings: &[&str]) -> String {
+    t!("Header: “{headings}”.", headings = truncated(&headings.join(", "), 80))
 }
 
-pub fn from_column(columns: &str) -> String {
-    t!("from column {columns}", columns)
+pub fn several_columns(columns: &str) -> String {
+    t!("Several columns have result codes: {columns}.", columns)
 }
 
-pub fn would_score(column: &str, points: usize) -> String {
-    t!("column {column} would score {points}", column, points)
-}
-
-pub fn better_column(columns: &str) -> String {
-    t!("column {columns} was taken for a model answer, and would count otherwise", columns)
-}
-
-pub fn doubtful_column(columns: &str) -> String {
-    t!("the points are from column {columns}, which may be a model answer", columns)
+pub fn same_code(column: &str) -> String {
+    t!("Column {column} repeats one code, so it may be a model answer.", column)
 }
 
 pub fn unknown_column(name: &str, columns: &str) -> String {

@@ -17,6 +17,7 @@ pub fn result_error(why: &Uncheckable) -> String {
     match why {
         Uncheckable::Other => cli::OTHER_SCRIPT.to_string(),
         Uncheckable::OtherLesson(name) => cli::other_lesson(name),
+        Uncheckable::OtherKey(_) => super::grading::OTHER_KEY.to_string(),
         Uncheckable::Script(None) => cli::NO_MARK.to_string(),
         Uncheckable::Script(Some(error)) => share_error(error),
         Uncheckable::Code(ShareError::Newer { .. } | ShareError::NewerEngine { .. }) => {

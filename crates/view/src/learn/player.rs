@@ -42,8 +42,10 @@ pub struct Player {
     position: Position,
     relation: Relation,
     departure: Option<Departure>,
-    /// The key of the untouched script, once the host's actions may have changed it.
-    original_key: Option<Vec<QuizQuestion>>,
+    /// The key of the untouched script, computed on first use.
+    key: OnceCell<Option<Vec<QuizQuestion>>>,
+    /// Whether the host's actions may have changed which answers the run shows as correct.
+    has_host_actions: bool,
     /// Whether the reader has acted between two of the script's steps.
     has_reader_actions: bool,
     /// The branch in which the script plays; `None` until the timeline has loaded the history.
@@ -102,7 +104,8 @@ impl Player {
             position: Position::default(),
             relation: Relation::AtScript,
             departure: None,
-            original_key: None,
+            key: OnceCell::new(),
+            has_host_actions: false,
             action_lines: OnceCell::new(),
             has_reader_actions: false,
             branch: None,
@@ -112,7 +115,7 @@ impl Player {
 
     /// Creates a player at the script's first line.
     pub fn begin(session: &Session<impl Storage>, requested: &ScriptStart, options: &Options) -> Player {
-        let mut start = ScriptStart { is_resumed: false, ..requested.clone() };
+        let mut start = ScriptStart { is_resumed: false, has_changed_key: false, ..requested.clone() };
         // An embed has only one run, so there is none to go back to.
         start.previous_run.take_if(|before| session.run() == Some(before));
         let mut player = Player::new(ScriptPlayer::new(&start.script), start, options);

@@ -3,6 +3,7 @@
 //! An attempt at a challenge continues in its stored run. All other tasks are replayed up to their stored
 //! position: in a run that replaces the stored one or, if that has branches, in a new branch of it.
 
+use super::attempt_key;
 use super::platform::Platform;
 use super::script_origin;
 use super::script_start::{Launch, LoadedChallenge, Placement, ScriptStart, Task};
@@ -60,6 +61,7 @@ pub(super) fn save(platform: &impl Platform, run: &RunId, start: &ScriptStart) {
         _ => None,
     };
     custom_script.into_iter().for_each(|script| script_origin::save(platform, run, script));
+    attempt_key::save(platform, run, &note, || start.script.answer_key().ok());
     platform.save_task(run, &note);
 }
 

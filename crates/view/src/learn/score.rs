@@ -2,7 +2,7 @@
 
 use raftglass_practice::Series;
 use raftglass_run::student_result::{code_of_lesson, code_of_run, code_of_series};
-use raftglass_script::script::Judgement;
+use raftglass_script::script::{Judgement, QuizQuestion};
 use raftglass_sim::World;
 
 /// The score of a lesson, challenge or series of exam questions. It is serialized into the host page's
@@ -37,7 +37,12 @@ impl Score {
         Some(Score { points, of, actions: None, code: code_of_series(series) })
     }
 
-    pub fn of_lesson(name: Option<&str>, choices: &[usize], points: usize) -> Score {
-        Score { points, of: choices.len(), actions: None, code: code_of_lesson(name, choices) }
+    pub fn of_lesson(
+        name: Option<&str>,
+        choices: &[usize],
+        key: Option<&[QuizQuestion]>,
+        points: usize,
+    ) -> Score {
+        Score { points, of: choices.len(), actions: None, code: code_of_lesson(name, choices, key) }
     }
 }

@@ -23,6 +23,8 @@ pub struct ScriptStart {
     pub until: Option<usize>,
     /// Whether the script is a lesson that continues where it was before the page was loaded.
     pub is_resumed: bool,
+    /// Whether the script is a lesson that starts again, because the key of an answered question has changed.
+    pub has_changed_key: bool,
     /// Whether the script belongs to the attempt of the previous run, whose answers and result the host page has.
     pub continues_attempt: bool,
     /// Whether the run plays after fast-forwarding.
@@ -54,6 +56,7 @@ impl ScriptStart {
             at: Micros::ZERO,
             until: None,
             is_resumed: false,
+            has_changed_key: false,
             continues_attempt: false,
             autoplay: true,
             shows_panel: true,

@@ -47,6 +47,7 @@ pub enum Effect {
     ShowRules,
     RaiseScriptPanel,
     ClearSelection,
+    Notice(Label),
     BriefNotice(Label),
     /// Resets the views, because time has passed without being shown.
     Jump,

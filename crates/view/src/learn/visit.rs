@@ -3,6 +3,7 @@
 //! A task resumes at its position. Any other stored run is reopened, unless its script has changed. In that case
 //! the new run takes its place, and it is kept only if the user has answered or acted in it.
 
+use super::attempt_key;
 use super::learning::SuspendedAttempt;
 use super::lesson_bookmark::Bookmark;
 use super::mode::{Origin, Resume, has_single_run};
@@ -77,6 +78,15 @@ impl UrlScript<'_> {
         visit.url_script.replace(Some(Rc::new(self.script.clone())));
         let mut start = self.start(options);
         visit.url_start.replace(Some(start.clone()));
+        // Without `persist`, the stored run may belong to any script that the tab has shown.
+        let attempt = stored.filter(|stored| options.persist.is_some() || was_edited(platform, &stored.run));
+        if let Some(attempt) = attempt
+            && matches!(start.task, Some(Task::CustomLesson(_)))
+            && attempt_key::has_changed(platform, attempt, &start.script)
+        {
+            start.has_changed_key = true;
+            return if options.persist.is_some() { attempt.replay(start) } else { start.into() };
+        }
         // An author who reloads an edited script sees it from its beginning. A course's students keep their place.
         let stored = stored.filter(|stored| options.persist.is_some() || !is_outdated(platform, &stored.run));
         if let Some(Task::Challenge(loaded)) = &start.task {

@@ -23,7 +23,15 @@ pub enum Assignment {
     /// Practice questions, with their kind and number if the teacher has given them.
     Practice(Option<QuestionFilter>),
     /// The name that codes must have, if any, and the scripts with that name: a lesson, a challenge or both.
-    Scripts(Option<String>, Vec<(Script, AnswerKey)>),
+    Scripts(Option<String>, Vec<(Script, AnswerKey)>, ChangedKey),
+}
+
+/// The treatment of a code that was created when the lesson had another key.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ChangedKey {
+    Refuse,
+    /// The teacher has corrected the key, so the current one counts.
+    UseCurrent,
 }
 
 /// The score that a student's result code certifies.
@@ -55,7 +63,18 @@ impl Assignment {
         Assignment::Scripts(
             name.map(str::to_owned),
             scripts.into_iter().map(|script| (script, AnswerKey::default())).collect(),
+            ChangedKey::Refuse,
         )
+    }
+
+    pub fn uses_current_key(&self) -> bool {
+        matches!(self, Assignment::Scripts(.., ChangedKey::UseCurrent))
+    }
+
+    pub fn use_current_key(&mut self, is_used: bool) {
+        if let Assignment::Scripts(.., changed_key) = self {
+            *changed_key = if is_used { ChangedKey::UseCurrent } else { ChangedKey::Refuse };
+        }
     }
 
     /// Returns the best grade of all result codes in `texts`, or else the first error. Returns `None` if there
@@ -83,15 +102,15 @@ impl Assignment {
         Some(Ok(best))
     }
 
-    /// Returns the points of the best valid code in `text`.
-    fn points(&self, text: &str) -> Option<usize> {
-        Some(self.best([text])?.ok()?.points)
+    /// Returns the first intact code in `text`, which may belong to another task.
+    fn intact_code(&self, text: &str) -> Option<String> {
+        self.codes_in(text).into_iter().find(|code| student_result::is_intact(code))
     }
 
     /// Returns the possible codes in `text`. A file's encoding may have garbled a lesson name that is not ASCII.
     fn codes_in(&self, text: &str) -> Vec<String> {
         let mut found: Vec<String> = codes::candidates(text).into_iter().map(str::to_owned).collect();
-        if let Assignment::Scripts(Some(name), _) = self
+        if let Assignment::Scripts(Some(name), ..) = self
             && !name.is_ascii()
             && found.iter().all(|code| student_result::lesson_of_code(code).is_none())
         {
@@ -102,19 +121,29 @@ impl Assignment {
 
     /// Verifies a result code and returns its grade. The error is a message for the user.
     fn check(&self, code: &str) -> Result<Grade, String> {
-        let reached = match self {
+        let (name, scripts) = match self {
             Assignment::Practice(filter) => return grade_practice(code, *filter),
-            Assignment::Scripts(name, scripts) => scripts.iter().map(|(script, key)| {
-                student_result::check_with_key(name.as_deref(), script, key, code)
-                    .map_err(|error| text::result_error(&error))
-            }),
+            Assignment::Scripts(name, scripts, _) => (name.as_deref(), scripts),
         };
-        let mut grade =
-            Grade::from(reached.reduce(Result::or).unwrap_or_else(|| Err(cli::NO_MARK.to_string()))?);
+        let mut checked = Err(Uncheckable::Script(None));
+        for (script, key) in scripts {
+            checked = student_result::check_with_key(name, script, key, code);
+            // A code fits at most one of a lesson and the challenge with the same name.
+            if matches!(checked, Ok(_) | Err(Uncheckable::OtherKey(_))) {
+                break;
+            }
+        }
+        let mut grade = match checked {
+            Ok(reached) => Grade::from(reached),
+            Err(Uncheckable::OtherKey(reached)) if self.uses_current_key() => {
+                Grade { warnings: vec![remarks::REGRADED.to_string()], ..Grade::from(reached) }
+            }
+            Err(error) => return Err(text::result_error(&error)),
+        };
         grade.lacks_lesson_name = codes::lacks_lesson_name(code);
         if grade.lacks_lesson_name {
             grade.warnings.push(cli::LESSON_UNCHECKED.to_string());
-        } else if let Assignment::Scripts(None, scripts) = self
+        } else if name.is_none()
             && let Some(lesson) = student_result::lesson_of_code(code)
             && !scripts
                 .iter()

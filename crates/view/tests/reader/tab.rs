@@ -117,6 +117,7 @@ pub struct Tab {
     effects: Vec<Effect>,
     /// The events that the host page has received.
     pub events: Vec<HostEvent>,
+    pub notices: Vec<String>,
     pub runs_opened: u64,
     /// The run in the tab's history entry.
     last_run: Option<RunId>,
@@ -144,6 +145,7 @@ impl Tab {
             playing: false,
             effects: Vec::new(),
             events: Vec::new(),
+            notices: Vec::new(),
             runs_opened: 0,
             last_run: None,
             unreadable: Vec::new(),
@@ -316,6 +318,7 @@ impl Tab {
                     self.launch(start.replacing(self.session.run().cloned()));
                 }
                 Effect::RunSlice => self.send(TaskMsg::RunSlice),
+                Effect::Notice(text) => self.notices.push(text.to_string()),
                 // These change only the page around the task.
                 Effect::SetUrlParameter(_)
                 | Effect::ShowRules

@@ -59,10 +59,10 @@ pub enum PaletteMsg {
 #[derive(Debug)]
 pub enum GradesMsg {
     Open(TakeOnce<Table>),
-    /// Grades again, with only this column or with guessed ones.
-    Column(Option<usize>),
-    /// Shows the grades, whose column the teacher has confirmed.
-    Confirm,
+    /// Adds a column to the students' columns or removes it, and grades again.
+    ToggleColumn(usize),
+    /// Switches whether codes of another key are graded with the current one, and grades again.
+    ToggleCurrentKey,
     /// Grades the next rows.
     Continue,
     Save,

@@ -1,6 +1,7 @@
 //! Stores the reader's position in a lesson or in a challenge's solution.
 
 use super::Learning;
+use crate::learn::attempt_key;
 use crate::learn::lesson_bookmark::Bookmark;
 use crate::learn::mode::{Look, Resume, question_lines};
 use crate::learn::platform::Platform;
@@ -43,6 +44,7 @@ impl Learning {
         // The end comes after the last step, which may be a question.
         let position = task_note(player, step + usize::from(player.is_done()), player.choices());
         if let Some((run, position)) = run.zip(position.as_ref()) {
+            attempt_key::save(platform, run, position, || player.key().map(Vec::from));
             platform.save_task(run, position);
             let keeps_end_card = player.is_done() && player.mode.resume == Resume::Always;
             if is_over && !keeps_end_card {
@@ -100,7 +102,9 @@ pub(super) fn save_answer(
         });
     }
     let run = run.filter(|run| platform.open_task(run).is_some())?;
-    platform.save_task(run, &task_note(player, player.step().0, answers)?);
+    let note = task_note(player, player.step().0, answers)?;
+    attempt_key::save(platform, run, &note, || player.key().map(Vec::from));
+    platform.save_task(run, &note);
     Some(())
 }
 

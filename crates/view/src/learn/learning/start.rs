@@ -96,6 +96,9 @@ impl Learning {
                 if start.is_resumed && resume_point(start).is_some_and(|(step, _)| step > 1) {
                     run.emit(Effect::BriefNotice(raftglass_text::stage::disk::LESSON_RESUMED));
                 }
+                if start.has_changed_key {
+                    run.emit(Effect::Notice(raftglass_text::learn::lessons::QUESTIONS_CHANGED));
+                }
                 run.playing = start.autoplay || start.at > Micros::ZERO;
                 self.start(Player::begin(run.session, start, &self.options), run);
             }

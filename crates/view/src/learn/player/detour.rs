@@ -141,9 +141,7 @@ impl Player {
             return;
         }
         if self.adopt_actions(session) {
-            if self.original_key.is_none() {
-                self.original_key = self.start.script.questions().ok();
-            }
+            self.has_host_actions = true;
         } else if !self.is_in_sync(session) {
             self.departure = Some(Departure::Host);
         }

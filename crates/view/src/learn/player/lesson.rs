@@ -12,6 +12,7 @@ use crate::learn::script_start::{Task, resume_point};
 use crate::learn::step::{Prompt, Verdict};
 use raftglass_node::store::Storage;
 use raftglass_run::Session;
+use raftglass_run::student_result::count_correct;
 use raftglass_script::script::{JudgedAnswer, Line, PlayerState, QuizQuestion, ScriptPlayer};
 use raftglass_sim::World;
 use raftglass_text::learn::lessons;
@@ -253,16 +254,16 @@ impl Player {
             _ => self.lesson().map(|lesson| lesson.name),
         };
         let choices = self.choices();
-        let points = match &self.original_key {
-            Some(key) => {
-                let is_right = |(question, choice): &(&QuizQuestion, &usize)| {
-                    choice.checked_sub(1).and_then(|index| question.right.get(index)) == Some(&true)
-                };
-                key.iter().zip(&choices).filter(is_right).count()
-            }
-            None => answers_given.values().filter(|(_, right)| *right).count(),
+        let points = match self.key() {
+            Some(key) if self.has_host_actions => count_correct(key, &choices),
+            _ => answers_given.values().filter(|(_, right)| *right).count(),
         };
-        Some(Score::of_lesson(name, &choices, points))
+        Some(Score::of_lesson(name, &choices, self.key(), points))
+    }
+
+    /// Returns the correct answers of the untouched script, or `None` if it fails before they are evaluated.
+    pub fn key(&self) -> Option<&[QuizQuestion]> {
+        self.key.get_or_init(|| self.start.script.answer_key().ok()).as_deref()
     }
 
     pub fn bookmark(&self) -> Option<Bookmark> {

@@ -1,5 +1,7 @@
 //! Finds result codes in the text that students submit, such as `<p>My code is answers=….</p>`.
 
+use raftglass_run::student_result::{CHECK_DIGITS, is_code};
+
 const ANSWERS: &str = "answers=";
 const PRACTICE: &str = "practice=";
 const RUN: &str = "run=";
@@ -50,6 +52,13 @@ pub(super) fn lacks_lesson_name(code: &str) -> bool {
     code.split_once(ANSWERS).is_some_and(|(_, rest)| {
         rest.trim_end_matches(|ch: char| !ch.is_ascii_digit()).matches(HYPHENS).count() < 2
     })
+}
+
+/// Returns whether `text` begins like a code, or ends like one whose beginning was left out.
+pub(super) fn resembles_code(text: &str) -> bool {
+    let closing_digits = text.trim().rsplit_once(HYPHENS).map_or("", |(_, end)| end);
+    is_code(text)
+        || closing_digits.len() >= CHECK_DIGITS && closing_digits.bytes().all(|ch| ch.is_ascii_digit())
 }
 
 /// Returns whether a text has something that begins like a result code, and is not part of a URL.

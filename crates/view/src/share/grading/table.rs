@@ -1,10 +1,12 @@
 //! Reads a CSV file of names and result codes, and writes it back with grades added.
 
-use super::columns::{CodeColumns, Doubt};
-use super::layout::{find_header, has_code, has_whole_code};
+use super::codes::resembles_code;
+use super::columns::{Ambiguity, CodeColumns};
+use super::layout::{cell, filled_width, find_header, first_code_row, has_code, has_whole_code};
 use super::records::{cells, detect_separator, is_code_fence, records};
 use super::{Assignment, Grade};
 use raftglass_input as typed;
+use raftglass_run::student_result::may_be_check_digits;
 use raftglass_text::cli as text;
 use raftglass_text::share::grading as remarks;
 use std::collections::BTreeSet;
@@ -15,18 +17,22 @@ pub struct Table {
     rows: Vec<Vec<String>>,
     separator: u8,
     encoding: Encoding,
-    /// Set before the first row is graded.
-    columns: CodeColumns,
-    /// The column that the teacher has named as the students'.
-    chosen: Option<usize>,
+    /// Whether a first line such as `sep=;` names the separator.
+    has_separator_line: bool,
+    code_columns: CodeColumns,
+    /// The students' columns. Nobody is graded while there are none.
+    graded_columns: BTreeSet<usize>,
     /// For each row, whether it has an unclosed quote.
     has_open_quote: Vec<bool>,
     /// The index of the header row.
     header: usize,
+    /// Whether the header is the list's own, and was not added.
+    has_header: bool,
+    /// The index of the first row with a student's code.
+    first_code: usize,
     /// The index of the row to grade next.
     next: usize,
     tally: Tally,
-    depends_on_guess: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -48,6 +54,8 @@ pub struct Tally {
     pub perfect: usize,
     /// Number of students with a code that could not be verified.
     pub invalid: usize,
+    /// Number of those whose code was created with another key.
+    pub other_key: usize,
 }
 
 /// Points, total and remark.
@@ -70,6 +78,8 @@ impl Tally {
         self.graded += usize::from(matches!(grade, Some(Ok(_))));
         self.perfect += usize::from(matches!(grade, Some(Ok(grade)) if grade.is_full()));
         self.invalid += usize::from(matches!(grade, Some(Err(_))));
+        self.other_key +=
+            usize::from(matches!(grade, Some(Err(error)) if error == remarks::OTHER_KEY.as_str()));
     }
 }
 
@@ -91,9 +101,10 @@ impl Table {
         };
         // Excel may name the separator in a first line such as `sep=;`.
         let hint = text.strip_prefix("sep=").and_then(|rest| rest.split_once('\n'));
+        let hint = hint.filter(|(separator, _)| separator.trim_end_matches('\r').len() == 1);
         let (separator, text) = match hint {
-            Some((hint, rest)) if hint.trim_end_matches('\r').len() == 1 => (hint.as_bytes()[0], rest),
-            _ => (detect_separator(&text), text.as_str()),
+            Some((separator, rest)) => (separator.as_bytes()[0], rest),
+            None => (detect_separator(&text), text.as_str()),
         };
         let rows =
             records(&format!("{text}\n"), separator).into_iter().filter(|(row, _)| !is_code_fence(row));
@@ -106,9 +117,12 @@ impl Table {
         if !rows.iter().any(|row| has_whole_code(row)) {
             return Err(text::NO_CODES.to_string());
         }
-        let header = find_header(&rows).unwrap_or_else(|| {
+        let mut first_code = first_code_row(&rows).unwrap_or_default();
+        let own_header = find_header(&rows[..first_code], &rows[first_code..]);
+        let header = own_header.unwrap_or_else(|| {
             rows.insert(0, Vec::new());
             has_open_quote.insert(0, false);
+            first_code += 1;
             0
         });
         rows[header].resize(width, String::new());
@@ -117,13 +131,15 @@ impl Table {
             rows,
             separator,
             encoding,
-            columns: CodeColumns::default(),
-            chosen: None,
+            has_separator_line: hint.is_some(),
+            code_columns: CodeColumns::default(),
+            graded_columns: BTreeSet::new(),
             has_open_quote,
             header,
+            has_header: own_header.is_some(),
+            first_code,
             next: header + 1,
             tally: Tally::default(),
-            depends_on_guess: false,
         })
     }
 
@@ -132,74 +148,77 @@ impl Table {
         self.encoding == Encoding::Legacy
     }
 
-    /// Returns the index of the column with this heading, or else with this number, from 1.
+    /// Returns the index of the column with this heading in the header, or else with this number, from 1, or else
+    /// with this heading in another row above the first code.
     ///
     /// # Errors
     /// Returns a message that lists the columns, if there is no such column or there are several.
     pub fn find_column(&self, name: &str) -> Result<usize, String> {
         let all = 0..self.input_width();
         let wanted = name.trim().to_lowercase();
-        let has_heading = |column: &usize| self.rows[self.header][*column].trim().to_lowercase() == wanted;
-        let headed: Vec<usize> = all.clone().filter(has_heading).collect();
+        let headed = |rows: &[Vec<String>]| {
+            let has_heading =
+                |column: &usize| rows.iter().any(|row| cell(row, *column).to_lowercase() == wanted);
+            let columns: Vec<usize> = all.clone().filter(has_heading).collect();
+            (columns.len() == 1).then(|| columns[0])
+        };
         let numbered = wanted.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
-        match (&headed[..], numbered) {
-            ([column], _) => Ok(*column),
-            (_, Some(column)) if all.contains(&column) => Ok(column),
-            _ => Err(remarks::unknown_column(name, &self.names(&all.collect()))),
+        headed(&self.rows[self.header..=self.header])
+            .or(numbered.filter(|column| all.contains(column)))
+            .or_else(|| headed(&self.rows[..self.first_code]))
+            .ok_or_else(|| remarks::unknown_column(name, &self.names(&all.clone().collect())))
+    }
+
+    /// Finds the columns with codes, and chooses them unless there is a [question](Table::question) about them.
+    pub fn find_code_columns(&mut self, assignment: &Assignment) {
+        let header = self.has_header.then(|| self.headings());
+        self.code_columns = CodeColumns::find(header, &self.rows[self.header + 1..], assignment);
+        if self.code_columns.ambiguity.is_none() {
+            self.choose_columns(self.code_columns.all.clone());
         }
     }
 
-    /// Discards the grades, so that only `column` is graded. With `None`, the columns are guessed.
-    pub fn choose_column(&mut self, column: Option<usize>) {
+    /// Returns the reason why the teacher has to choose among the [columns with codes](Table::code_columns), if any.
+    pub fn question(&self) -> Option<String> {
+        let columns = self.names(&self.code_columns.all);
+        Some(match self.code_columns.ambiguity? {
+            Ambiguity::SeveralColumns => remarks::several_columns(&columns),
+            Ambiguity::SameCode => remarks::same_code(&columns),
+        })
+    }
+
+    pub fn code_columns(&self) -> &BTreeSet<usize> {
+        &self.code_columns.all
+    }
+
+    pub fn graded_columns(&self) -> &BTreeSet<usize> {
+        &self.graded_columns
+    }
+
+    /// Discards the grades, so that the best code in `columns` is graded.
+    pub fn choose_columns(&mut self, columns: BTreeSet<usize>) {
+        self.graded_columns = columns;
+        self.discard_grades();
+    }
+
+    pub fn discard_grades(&mut self) {
         let width = self.input_width();
-        self.chosen = column.filter(|column| *column < width);
         self.next = self.header + 1;
         self.tally = Tally::default();
-        self.depends_on_guess = false;
         self.rows[self.next..].iter_mut().for_each(|row| row.truncate(width));
     }
 
-    pub fn chosen_column(&self) -> Option<usize> {
-        self.chosen
-    }
-
-    /// Returns whether choosing a column would change the points of a row that has been graded.
-    pub fn depends_on_guess(&self) -> bool {
-        self.depends_on_guess
-    }
-
-    fn find_columns(&self, assignment: &Assignment) -> CodeColumns {
-        if let Some(column) = self.chosen {
-            return CodeColumns::chosen(column);
-        }
-        let header = &self.rows[self.header][..self.input_width()];
-        let mut columns = CodeColumns::guess(header, &self.rows[self.header + 1..], assignment);
-        // A platform's export has a header, and a student's name beside the question or model answer.
-        columns.are_uniform &= header.len() > 2 && header.iter().any(|heading| !heading.is_empty());
-        columns
-    }
-
-    /// Grades the next row. Returns `false` if none is left.
+    /// Grades the next row. Returns `false` if none is left, or no column is chosen.
     pub fn grade_next(&mut self, assignment: &Assignment) -> bool {
-        let width = self.input_width();
-        if self.next == self.header + 1 {
-            self.columns = self.find_columns(assignment);
+        if self.graded_columns.is_empty() || self.next == self.rows.len() {
+            return false;
         }
-        let Some(row) = self.rows.get(self.next) else { return false };
-        if row.iter().any(|cell| !cell.trim().is_empty()) {
-            let grade = self.encoding.translate(|| self.grade(row, assignment));
-            self.tally.count(grade.as_ref());
-            let points = grade.as_ref().and_then(|grade| Some(grade.as_ref().ok()?.points));
-            let doubt = self.columns.doubt(row, points, assignment);
-            self.depends_on_guess |= doubt.is_some();
-            let added = self.encoding.translate(|| {
-                let remark = match &doubt {
-                    Some(doubt) => Some(self.describe(doubt)),
-                    None if grade.is_some() => None,
-                    None if has_whole_code(row) => Some(remarks::NOTHING_TO_GRADE.to_string()),
-                    None => Some(text::WITHOUT_CODE.to_string()),
-                };
-                grade_cells(grade, remark, self.has_open_quote[self.next])
+        if filled_width(&self.rows[self.next]) > 0 {
+            let (encoding, width) = (self.encoding, self.input_width());
+            let added = encoding.translate(|| {
+                let grade = self.grade(&self.rows[self.next], assignment);
+                self.tally.count(grade.as_ref());
+                grade_cells(grade, self.has_open_quote[self.next])
             });
             self.rows[self.next].resize(width, String::new());
             self.rows[self.next].extend(added);
@@ -208,14 +227,17 @@ impl Table {
         true
     }
 
+    /// Returns the best grade in the students' columns of `row`, or `None` if they have no code.
     fn grade(&self, row: &[String], assignment: &Assignment) -> Option<Result<Grade, String>> {
-        let cells = || self.columns.graded.iter().filter_map(|column| Some(row.get(*column)?.as_str()));
-        if self.columns.is_undecidable(row, assignment) {
-            return Some(Err(remarks::UNCLEAR_COLUMN.to_string()));
+        let columns = || self.graded_columns.range(..row.len()).copied();
+        let cells = || columns().map(|column| row[column].as_str());
+        if columns().any(|column| self.has_wrong_check_digits(row, column)) {
+            return Some(Err(text::DAMAGED_CODE.to_string()));
         }
         // A spreadsheet writes “?” for a character that its encoding lacks.
         let is_garbled = |cell: &str| self.is_legacy() && !cell.is_ascii() || cell.contains("??");
         match assignment.best(cells())? {
+            Err(_) if !cells().any(resembles_code) => None,
             Err(error) if error == text::DAMAGED_CODE.as_str() && cells().any(is_garbled) => {
                 Some(Err(remarks::GARBLED_CODE.to_string()))
             }
@@ -223,56 +245,44 @@ impl Table {
         }
     }
 
-    /// Describes the doubt about one row. Facts about the whole list belong in [`Table::notes`].
-    fn describe(&self, doubt: &Doubt) -> String {
-        match doubt {
-            Doubt::Disagreement { counted, better } => {
-                let mut facts = Vec::new();
-                if !counted.is_empty() {
-                    facts.push(remarks::from_column(&self.plain_names(counted)));
-                }
-                for (column, points) in better {
-                    facts.push(remarks::would_score(&self.plain_names(&BTreeSet::from([*column])), *points));
-                }
-                facts.join("; ")
-            }
-            Doubt::Ignored => remarks::better_column(&self.plain_names(&self.columns.valid)),
-            Doubt::Repeated => remarks::doubtful_column(&self.plain_names(&self.columns.valid)),
-        }
+    /// Returns whether a practice code is followed by four digits that no heading accounts for. It was then split at
+    /// its commas and has a typo, although it looks like a code of the first releases, which had no check digits.
+    fn has_wrong_check_digits(&self, row: &[String], column: usize) -> bool {
+        may_be_check_digits(cell(row, column), cell(row, column + 1))
+            && filled_width(row) > filled_width(self.headings())
+    }
+
+    fn headings(&self) -> &[String] {
+        &self.rows[self.header][..self.input_width()]
+    }
+
+    /// Returns a column's heading, or nothing if its encoding is unknown.
+    fn readable_heading(&self, column: usize) -> &str {
+        let heading = &self.rows[self.header][column];
+        if !self.is_legacy() || heading.is_ascii() { heading } else { "" }
     }
 
     /// Returns a column's number and heading.
     pub fn column_name(&self, column: usize) -> String {
-        let heading = &self.rows[self.header][column];
-        let is_readable = !self.is_legacy() || heading.is_ascii();
-        remarks::column(column + 1, if is_readable { heading } else { "" })
-    }
-
-    /// Names columns with ASCII punctuation, so that a remark does not change the file's encoding.
-    fn plain_names(&self, columns: &BTreeSet<usize>) -> String {
-        self.names(columns).replace('“', "(").replace('”', ")").replace('…', "...")
+        remarks::column(column + 1, self.readable_heading(column))
     }
 
     fn names(&self, columns: &BTreeSet<usize>) -> String {
         columns.iter().map(|column| self.column_name(*column)).collect::<Vec<_>>().join(", ")
     }
 
-    /// Returns sentences that name the graded and the ignored columns, unless there was nothing to choose.
-    pub fn notes(&self) -> Vec<String> {
-        let mut notes = Vec::new();
-        let mut rows_with_codes = self.rows[self.header + 1..].iter().filter(|row| has_code(row));
-        if self.columns.are_uniform && rows_with_codes.nth(1).is_some() {
-            notes.push(remarks::SAME_CODE.to_string());
-        } else if !self.columns.ignored.is_empty() {
-            notes.push(remarks::ignored_columns(&self.names(&self.columns.ignored)));
+    /// Returns sentences that quote the header and name the graded columns.
+    pub fn summary(&self) -> Vec<String> {
+        let mut sentences = Vec::new();
+        if self.has_header {
+            let headings = (0..self.input_width()).map(|column| self.readable_heading(column).trim());
+            sentences.push(remarks::header(&headings.filter(|text| !text.is_empty()).collect::<Vec<_>>()));
         }
+        sentences.push(remarks::graded_columns(&self.names(&self.graded_columns)));
         if self.rows[..=self.header].iter().any(|row| has_code(row)) {
-            notes.push(remarks::CODE_IN_HEADING.to_string());
+            sentences.push(remarks::CODE_IN_HEADING.to_string());
         }
-        if !notes.is_empty() || self.columns.are_uniform || self.columns.graded.len() > 1 {
-            notes.insert(0, remarks::graded_columns(&self.names(&self.columns.graded)));
-        }
-        notes
+        sentences
     }
 
     /// Returns the number of rows that are done, and that of all rows.
@@ -289,10 +299,6 @@ impl Table {
         self.rows[self.header].len() - ADDED_COLUMNS
     }
 
-    pub fn is_code_column(&self, column: usize) -> bool {
-        self.columns.graded.contains(&column) || self.columns.ignored.contains(&column)
-    }
-
     /// Returns the header and the graded rows.
     pub fn graded_rows(&self) -> impl Iterator<Item = &[String]> {
         self.rows[self.header..].iter().map(Vec::as_slice).filter(|row| row.len() > self.input_width())
@@ -301,9 +307,14 @@ impl Table {
     /// Returns the table as CSV text.
     pub fn text(&self) -> String {
         let separator = char::from(self.separator);
-        let mut text = String::new();
+        let mut text = if self.has_separator_line { format!("sep={separator}\n") } else { String::new() };
         for row in &self.rows {
-            let cells: Vec<String> = row.iter().map(|cell| format_cell(cell, separator)).collect();
+            let mut cells: Vec<String> = row.iter().map(|cell| format_cell(cell, separator)).collect();
+            // Excel takes a file that begins with `ID` for the format SYLK.
+            if let Some(first) = cells.first_mut().filter(|first| text.is_empty() && first.starts_with("ID"))
+            {
+                *first = format!("\"{first}\"");
+            }
             text.extend([&cells.join(&separator.to_string()), "\n"]);
         }
         // Without a byte order mark, Excel assumes a legacy encoding.
@@ -330,19 +341,14 @@ fn grade_headers() -> [String; ADDED_COLUMNS] {
 }
 
 /// Returns the points, total and remark to add for a student's grade.
-fn grade_cells(
-    grade: Option<Result<Grade, String>>,
-    remark: Option<String>,
-    has_open_quote: bool,
-) -> [String; ADDED_COLUMNS] {
+fn grade_cells(grade: Option<Result<Grade, String>>, has_open_quote: bool) -> [String; ADDED_COLUMNS] {
     let (points, total, mut notes) = match grade {
-        None => (String::new(), String::new(), Vec::new()),
+        None => (String::new(), String::new(), vec![text::WITHOUT_CODE.to_string()]),
         Some(Err(error)) => (String::new(), String::new(), vec![error]),
         Some(Ok(grade)) => {
             (grade.points.to_string(), grade.total.to_string(), [vec![grade.remark], grade.warnings].concat())
         }
     };
-    notes.extend(remark);
     if has_open_quote {
         notes.push(remarks::OPEN_QUOTE.to_string());
     }

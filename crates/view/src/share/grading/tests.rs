@@ -1,4 +1,5 @@
-//! Property test: in a list with extra columns, each row has its true points, or a remark that names the ambiguity.
+//! Property test: in a list with extra columns, each row has its true points, or nobody is graded until the
+//! teacher has chosen a column.
 
 use super::{Assignment, Table};
 use raftglass_run::student_result::code_of_lesson;
@@ -10,7 +11,8 @@ use rand_pcg::rand_core::Rng as _;
 const LESSON: &str = "? One?\n- No\n+ Yes\n> Next.\n? Two?\n- No\n+ Yes\n> Done.\n";
 
 fn code(points: usize) -> String {
-    code_of_lesson(Some("quiz"), &[[1, 1], [2, 1], [2, 2]][points])
+    let key = Script::parse(LESSON).unwrap().questions().unwrap();
+    code_of_lesson(Some("quiz"), &[[1, 1], [2, 1], [2, 2]][points], Some(&key))
 }
 
 /// Returns a list, and the true points of each student.
@@ -70,64 +72,21 @@ fn grade(table: &mut Table, assignment: &Assignment) -> Vec<(Option<usize>, Stri
 }
 
 #[test]
-fn each_row_has_its_true_points_or_names_the_ambiguity() {
+fn each_row_has_its_true_points_or_nobody_is_graded() {
     let assignment = Assignment::of_scripts(Some("quiz"), [Script::parse(LESSON).unwrap()]);
     seeds::for_each(0..seeds::count(500).max(200), |seed| {
         let (list, true_points) = class(seed);
         let mut table = Table::read(list.as_bytes()).unwrap();
-        let grades = grade(&mut table, &assignment);
-        assert_eq!(grades.len(), true_points.len(), "{}", table.text());
-        for ((points, remark), truth) in grades.iter().zip(&true_points) {
-            let names = |heading: &str| remark.contains(&format!("({heading})"));
-            let is_named = if points < truth {
-                names("Own")
-            } else {
-                ["Model", "Corrected", "Example", "Feedback"].into_iter().any(names)
-            };
-            assert!(points == truth || is_named, "{}", table.text());
-            assert!(truth.is_none() || !remark.contains("no code"), "{}", table.text());
-            assert!(!names("Question"), "{}", table.text());
+        let own = table.find_column("Own").unwrap();
+        table.find_code_columns(&assignment);
+        assert!(table.code_columns().contains(&own), "{list}");
+        if table.question().is_some() {
+            assert_eq!(grade(&mut table, &assignment), [], "{list}");
+            assert!(table.input_width() > 2, "{list}");
+            table.choose_columns([own].into());
         }
-
-        table.choose_column(table.find_column("Own").ok());
-        for ((points, remark), truth) in grade(&mut table, &assignment).iter().zip(&true_points) {
-            assert!(points == truth && !remark.contains("column"), "{}", table.text());
-        }
-    });
-}
-
-/// Returns the points of a cell that [`class`] has written. One code has a digit too many.
-fn points_in(cell: &str) -> Option<usize> {
-    (0..=2).find(|points| cell.ends_with(&code(*points)))
-}
-
-#[test]
-fn a_row_whose_columns_disagree_names_those_that_counted_or_would_score_more() {
-    let assignment = Assignment::of_scripts(Some("quiz"), [Script::parse(LESSON).unwrap()]);
-    seeds::for_each(0..seeds::count(500).max(200), |seed| {
-        let (list, _) = class(seed);
-        let rows: Vec<Vec<&str>> = list.lines().map(|line| line.split('\t').collect()).collect();
-        let has_code = |column: &usize| rows.iter().any(|row| points_in(row[*column]).is_some());
-        let columns: Vec<usize> = (0..rows[0].len()).filter(has_code).collect();
-        let name = |column: &usize| format!("{} ({})", column + 1, rows[0][*column]);
-        let mut table = Table::read(list.as_bytes()).unwrap();
-        let grades = grade(&mut table, &assignment);
-        for (row, (points, remark)) in rows[1..].iter().zip(&grades) {
-            let disagree = columns.iter().any(|column| points_in(row[*column]) != points_in(row[columns[0]]));
-            let facts = Vec::from_iter(remark.split("; "));
-            let source =
-                facts.iter().find(|fact| fact.starts_with("from column ")).copied().unwrap_or_default();
-            assert_eq!(!source.is_empty(), disagree && points.is_some(), "{}", table.text());
-            for column in &columns {
-                let own = points_in(row[*column]);
-                assert!(!source.contains(&name(column)) || own == *points, "{}", table.text());
-                let better = format!("column {} would score {}", name(column), own.unwrap_or(0));
-                assert_eq!(facts.contains(&better.as_str()), disagree && own > *points, "{}", table.text());
-            }
-            assert!(!remark.contains("--column"), "{}", table.text());
-        }
-        let names_column = |remark: &str| columns.iter().any(|column| remark.contains(&name(column)));
-        let has_remark = grades.iter().any(|(_, remark)| names_column(remark));
-        assert_eq!(table.depends_on_guess(), has_remark, "{}", table.text());
+        let remark = |points: Option<usize>| if points.is_some() { "" } else { "no code" }.to_owned();
+        let expected = Vec::from_iter(true_points.into_iter().map(|points| (points, remark(points))));
+        assert_eq!(grade(&mut table, &assignment), expected, "{list}");
     });
 }
