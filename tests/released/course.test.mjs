@@ -12,11 +12,11 @@ import { openStored } from "./harness/stored.mjs";
 
 const { tasks, local } = JSON.parse(await text("course.json"));
 
-test("a visit opens the own run, lists the lesson and the challenge, and continues after the skipped steps", async (t) => {
+test("a visit opens the own run, lists the lesson, the challenge and the answered questions, and continues after the skipped steps", async (t) => {
   const { page } = await openStored(t, local, "?paused");
   await showsOwnRun(new Cluster(page));
   const { rows } = await openNewRun(page);
-  assert.deepEqual((await rows.locator("b").allInnerTexts()).sort(), ["7 servers, seed 7", "Challenge: Elect S3", "Lesson: A split vote"]);
+  assert.deepEqual((await rows.locator("b").allInnerTexts()).sort(), ["7 servers, seed 7", "Challenge: Elect S3", "Lesson: A split vote", "Practice"]);
   await page.keyboard.press("Escape");
   await page.locator(".head").getByRole("button", { name: "Learn", exact: true }).click();
   await soon(() => page.getByRole("dialog", { name: "Learn" }).locator("button.main").innerText(), /^Continue\s+1\.3 Timeouts and latency$/);

@@ -59,6 +59,7 @@ test("a lesson's place and answer travel to a phone and back", async (t) => {
 
 test("newer practice results travel back", async (t) => {
   const { page: laptop } = await openPage(t, { query: "?learn#learned=committed~3~11111" });
+  await learn(laptop).getByText("Continue on another device").waitFor();
   const { page: phone } = await openPage(t, { query: await progressLink(laptop) });
   await learn(phone).getByText("Continue on another device").waitFor();
   await visit(phone, "?practice=committed-1-5");

@@ -99,7 +99,7 @@ test("a reload continues it at the same step, unless its file was edited", async
   body = LESSON.replace("Will S1 commit it?", "Is it committed?");
   await page.reload();
   await advanceUntil(card.getByText("Is it committed?"));
-  assert.equal((await storedRuns(page)).length, 1);
+  assert.equal((await storedRuns(page)).length, 2, "the attempt with an answer is kept");
   await answer(card, "Yes");
 });
 
