@@ -291,7 +291,7 @@ fn unitless_duration_is_an_error_if_typed_and_microseconds_if_stored() {
     let expected = [
         (1, 21, "50000"),
         (3, 26, "2000"),
-        (4, 6, "２０００"),
+        (4, 6, "2000"),
         (8, 12, "5..10"),
         (11, 6, "20"),
         (12, 14, "9"),

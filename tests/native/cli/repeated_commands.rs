@@ -41,7 +41,7 @@ fn a_second_run_replaces_the_files_of_the_first() {
     assert_repeats(&folder, "exam --solve q.json -o solved.json", &["solved.json"]);
     assert_repeats(&folder, "exam --trace t.jsonl --seed 1 -o t.html", &["t.html", "t-key.html"]);
     #[cfg(unix)]
-    assert_repeats(&folder, "lab --maelstrom --nodes 1 -- true", &["lab.trace", "lab.log"]);
+    assert_repeats(&folder, "lab --maelstrom --nodes 1 -- ls missing", &["lab.trace", "lab.log"]);
 }
 
 #[test]

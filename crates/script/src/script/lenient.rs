@@ -43,7 +43,8 @@ pub(super) fn missing_unit(line: &str) -> Option<LineError> {
     let at = durations.into_iter().next()?;
     let word = Word { text: &corrected.text[at.clone()], at: at.start };
     let error = Reader::new(&corrected.text).error(word, Expected::Remedy(Remedy::Unit));
-    Some(corrected.map_to_original(line, error))
+    // The message appends units to the found text, so that must be without typos, as in `wait 20.`.
+    Some(LineError { found: error.found.clone(), ..corrected.map_to_original(line, error) })
 }
 
 /// Appends `us` to each nonzero duration without a unit, so that a stored script is also valid as a typed one.
