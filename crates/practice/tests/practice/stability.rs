@@ -5,10 +5,13 @@ use raftglass_exam::Exam;
 use raftglass_practice::{Kind, Level, Name, Question, Seed};
 use xxhash_rust::xxh64::xxh64;
 
-/// Hashes the `Debug` output of a question's scene and answers, with the type names that the first digests
+/// Hashes the `Debug` output of a question's scene and answers, with the types that the first digests
 /// used.
 fn digest(question: &Question) -> u64 {
     let text = format!("{:?} {:?}", question.scene, question.answers).replace("ServerInScene", "Seen");
+    // These two fields were those of `MessageName`, and are now those of its `Pattern`.
+    let unset = ", term: None, prev: None";
+    let text = text.replace(unset, "").replace(" }, nth: ", &format!(" }}{unset}, nth: "));
     xxh64(text.as_bytes(), 0)
 }
 
