@@ -40,7 +40,7 @@ use run_state::Run;
 use sampler::{Boundaries, Sampler};
 use saved_state::SavedStates;
 use server_ids::NameStyle;
-use skipped::{has_keys_of_trace_line, has_unreadable_field, resembles_trace_line};
+use skipped::{has_keys_of_trace_line, has_unreadable_field, is_trace_line, resembles_trace_line};
 use std::collections::BTreeSet;
 use std::mem;
 use test_output::notes::Notes;
@@ -384,8 +384,10 @@ impl Reader {
             } else if object.get("index").and_then(Json::as_i64).is_some_and(i64::is_negative) {
                 // The line is written correctly: some Rafts apply a no-op or an empty snapshot with index -1.
                 self.trace.skipped.malformed += 1;
-            } else {
+            } else if is_trace_line(object) {
                 self.count_malformed(line, LineProblem::Field);
+            } else {
+                self.trace.skipped.malformed += 1;
             }
             self.run.splitter.add_torn_line(line);
         } else if object.get("event").is_some() {

@@ -17,6 +17,14 @@ pub(crate) fn resembles_trace_line(object: &Json<'_>) -> bool {
     }
 }
 
+/// Returns whether an object that [resembles a trace line](resembles_trace_line) is hardly the program's own log line.
+pub(crate) fn is_trace_line(object: &Json<'_>) -> bool {
+    let has = |name| object.get(name).is_some();
+    let is_known_event =
+        object.get("event").and_then(Json::as_str).is_some_and(|event| EVENTS.contains(&event));
+    has("t") || has("rpc") || (is_known_event && has("at"))
+}
+
 /// Returns whether an object that does not parse is meant as a call or a known event. Programs also print their own
 /// structs in braces, so this needs more `keys` than [`resembles_trace_line`].
 pub(crate) fn has_keys_of_trace_line(keys: &Keys<'_>) -> bool {

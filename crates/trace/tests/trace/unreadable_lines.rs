@@ -88,6 +88,9 @@ fn prints_with_braces_are_no_trace_lines() {
         r#"{"t": 5, "event": "tick", "at": 1, "leader": True}"#,
         "&{rpc:AppendEntries args:{Term:1} n:3}",
         "}{ é: {{",
+        r#"{"level":"info","event":"start","name":"raft"}"#,
+        r#"{"msg":"send","args":{"Term":1},"n":2}"#,
+        r#"{"event":{"type":"tick"},"at":2}"#,
         &format!("{{Term:1}} {CONNECT}"),
     ] {
         assert_eq!(after_election(line), (TestOutcome::Ok, None), "{line}");
