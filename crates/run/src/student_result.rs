@@ -176,10 +176,10 @@ pub fn is_continuation(code: &str, rest: &str) -> bool {
     unchecked_series(code).is_some_and(|text| check_digits(&text) == rest || rest.parse::<Series>().is_ok())
 }
 
-/// Returns whether `code` is a `practice=` code without check digits, and `rest` has the form of check digits.
+/// Returns whether `code` is a `practice=` code without check digits, and `rest` could be check digits, or what is left of them.
 #[must_use]
 pub fn may_be_check_digits(code: &str, rest: &str) -> bool {
-    rest.len() == CHECK_DIGITS && is_number(rest) && unchecked_series(code).is_some()
+    rest.len() <= CHECK_DIGITS && is_number(rest) && unchecked_series(code).is_some()
 }
 
 /// Returns the lesson name for a script's path: `quiz` for `week-5/quiz.raft`.

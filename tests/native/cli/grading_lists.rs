@@ -133,10 +133,10 @@ fn a_practice_code_takes_no_number_but_its_check_digits() {
     let again = grade(&fixture("practice-graded-again.csv"));
     assert_endings(&again, &["remark,points,of,remark", &format!("3325\",{graded},{graded}")]);
     let unchecked = PRACTICE.replace(",3325", "");
-    let numbered = grade(&format!("Name,Code,Number\nA,\"{unchecked}\",1234\nB,{PRACTICE},elected-2-72\n"));
+    let numbered = grade(&format!("Name,Code,Number\nA,\"{unchecked}\",12345\nB,{PRACTICE},elected-2-72\n"));
     assert_endings(
         &numbered,
-        &["remark", &format!(":4\",1234,{graded}"), &format!("3325\",elected-2-72,{graded}")],
+        &["remark", &format!(":4\",12345,{graded}"), &format!("3325\",elected-2-72,{graded}")],
     );
 }
 
@@ -146,6 +146,40 @@ fn a_split_practice_code_with_a_typo_gets_no_points() {
     assert!(
         printed.output.contains(",3325,,,the code is incomplete") && printed.status == Some(2),
         "{printed:?}"
+    );
+}
+
+#[test]
+fn a_typo_gets_no_points_if_a_column_may_account_for_the_check_digits() {
+    let typo = PRACTICE.replace(":4", ":3");
+    let cut = &typo[..typo.len() - 1];
+    for list in [format!("Name,Code,Comment\nBo,{typo}\n"), format!("Name,Code\nBo,{cut}\n")] {
+        let printed = grade_columns("practice=*2", &list, &["Code"]);
+        assert!(
+            printed.output.contains("the code is incomplete") && printed.status == Some(2),
+            "{printed:?}"
+        );
+    }
+}
+
+#[test]
+fn a_column_without_a_heading_does_not_make_a_student_the_header() {
+    for header in ["Name\tCode\t", "Name\tCode"] {
+        let printed = grade(&format!("{header}\nAnn\tforgot it\task her\nBo\t{FULL}\tok\nCy\t{TWO}\tgood\n"));
+        assert_eq!(column(&printed.output, "points"), ["", "3", "2"], "{header}");
+    }
+}
+
+#[test]
+fn a_header_with_a_number_is_not_pasted_text() {
+    let header = "name\tid\t4711: Paste your code\t1.0\tFeedback";
+    assert_asks(
+        &grade(&format!("{header}\nAnn\t12\t{TWO}\t0.0\t\nBo\t13\t\t0.0\tCompare with {FULL}\n")),
+        "3, 5",
+    );
+    assert_asks(
+        &grade(&format!("{header}\nAnn\t12\tno idea\t0.0\t{FULL}\nBo\t13\t-\t0.0\t{FULL}\n")),
+        "repeats one code",
     );
 }
 

@@ -105,10 +105,13 @@ fn resembles(row: &[String], students: &[&Vec<String>]) -> bool {
 /// that is a student's. `below` are all other rows.
 pub(super) fn find_header(above: &[Vec<String>], below: &[Vec<String>]) -> Option<usize> {
     let students: Vec<_> = below.iter().filter(|row| has_code(row)).take(COMPARED_ROWS).collect();
-    // A column may lack its heading, and a student may leave out the last cells.
+    let code_columns = code_columns(below);
+    // The columns after the codes may lack their headings. Skipping such a header would turn a student into one.
+    let sufficient = code_columns.last().map_or(0, |last| last + 1).max(2);
+    // A student may leave out the last cells.
     let full = |width: fn(&[String]) -> usize| {
         let narrowest_student = students.iter().map(|row| width(row)).min();
-        narrowest_student.min(above.iter().map(|row| width(row)).max()).unwrap_or_default()
+        narrowest_student.min(above.iter().map(|row| width(row)).max()).unwrap_or_default().min(sufficient)
     };
     let (cells, filled) = (full(<[String]>::len), full(filled_width));
     let header = above.iter().position(|row| row.len() >= cells && filled_width(row) >= filled.max(1))?;
@@ -117,5 +120,5 @@ pub(super) fn find_header(above: &[Vec<String>], below: &[Vec<String>]) -> Optio
     let has_heading = |column: usize| {
         cell(row, column).contains(char::is_alphabetic) || (0..=column).all(|left| cell(row, left).is_empty())
     };
-    (code_columns(below).into_iter().any(has_heading) && !resembles(row, &students)).then_some(header)
+    (code_columns.into_iter().any(has_heading) && !resembles(row, &students)).then_some(header)
 }

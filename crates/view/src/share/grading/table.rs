@@ -6,7 +6,7 @@ use super::layout::{cell, filled_width, find_header, first_code_row, has_code, h
 use super::records::{cells, detect_separator, is_code_fence, records};
 use super::{Assignment, Grade};
 use raftglass_input as typed;
-use raftglass_run::student_result::may_be_check_digits;
+use raftglass_run::student_result::{CHECK_DIGITS, may_be_check_digits};
 use raftglass_text::cli as text;
 use raftglass_text::share::grading as remarks;
 use std::collections::BTreeSet;
@@ -171,7 +171,11 @@ impl Table {
 
     /// Finds the columns with codes, and chooses them unless there is a [question](Table::question) about them.
     pub fn find_code_columns(&mut self, assignment: &Assignment) {
-        let header = self.has_header.then(|| self.headings());
+        // A row above the first code may be a header that resembles a student, such as one with the heading `1.0`.
+        let above = &self.rows[self.header + 1..self.first_code.max(self.header + 1)];
+        let may_have_header =
+            self.has_header || above.iter().any(|row| filled_width(row) == self.input_width());
+        let header = may_have_header.then(|| self.headings());
         self.code_columns = CodeColumns::find(header, &self.rows[self.header + 1..], assignment);
         if self.code_columns.ambiguity.is_none() {
             self.choose_columns(self.code_columns.all.clone());
@@ -245,11 +249,12 @@ impl Table {
         }
     }
 
-    /// Returns whether a practice code is followed by four digits that no heading accounts for. It was then split at
-    /// its commas and has a typo, although it looks like a code of the first releases, which had no check digits.
+    /// Returns whether a practice code is followed by digits that may be its own. It may then have a typo, although it
+    /// looks like a code of the first releases, which had no check digits.
     fn has_wrong_check_digits(&self, row: &[String], column: usize) -> bool {
-        may_be_check_digits(cell(row, column), cell(row, column + 1))
-            && filled_width(row) > filled_width(self.headings())
+        let next = cell(row, column + 1);
+        let has_extra_cells = filled_width(row) > filled_width(self.headings());
+        may_be_check_digits(cell(row, column), next) && (next.len() == CHECK_DIGITS || has_extra_cells)
     }
 
     fn headings(&self) -> &[String] {
