@@ -44,5 +44,9 @@ pub(super) fn has_changed(platform: &impl Platform, attempt: &StoredTask, script
     let Ok(key) = script.answer_key() else { return false };
     let stored: Vec<String> = stored.split('.').map(str::to_owned).collect();
     let current = fingerprints(&key);
-    answered(&attempt.note).into_iter().any(|question| stored.get(question) != current.get(question))
+    // An added or removed question may have moved the answered ones, even if their positions have the same keys.
+    let has_moved = stored.len() != current.len();
+    answered(&attempt.note)
+        .into_iter()
+        .any(|question| has_moved || stored.get(question) != current.get(question))
 }

@@ -43,6 +43,13 @@ fn a_changed_key_of_an_answered_question_starts_the_lesson_again_with_one_notice
 }
 
 #[test]
+fn an_inserted_question_does_not_inherit_an_answer() {
+    let reader =
+        edited(SCORM, "elect S1", "elect S1\n? How many of five servers are a majority?\n+ Three\n- Two");
+    assert_eq!((choices(&reader), reader.tab.notices.len()), (vec![0, 0, 0], 1));
+}
+
+#[test]
 fn released_fingerprints_still_fit_their_lesson() {
     let mut reader = edited(SCORM, "Two", "Both");
     let run = reader.tab.session.run().unwrap().clone();

@@ -30,7 +30,8 @@ impl Student {
                 Bookmark { lesson, step: 1 + self.below(6), answers: vec![self.below(3), self.below(2)] };
             let progress = &mut status.progress;
             match self.below(12) {
-                0..=2 => progress.work_on_lesson(mark),
+                0 | 1 => progress.work_on_lesson(mark),
+                2 => progress.answer_in_lesson(mark),
                 3 => progress.open_lesson(mark),
                 4 => {
                     progress.record_score(lesson, self.below(3), 2);
