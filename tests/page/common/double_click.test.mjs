@@ -33,6 +33,16 @@ for (const [name, twice, context] of [["double click", doubleClick, {}], ["doubl
     await advanceUntil(page.locator(".sender").nth(1));
   });
 
+  test(`a ${name} on Play plays and pauses again`, async (t) => {
+    const { page, cluster } = await openCluster(t, { query: "?seed=7&speed=1", context });
+    await cluster.leader();
+    await pastOpen(page);
+    const control = page.locator("button.play");
+    const before = await control.getAttribute("aria-label");
+    await twice(control);
+    assert.equal(await control.getAttribute("aria-label"), before);
+  });
+
   test(`a ${name} on Answer stays at the verdict`, async (t) => {
     // In this size, Next question takes the place of Answer.
     const { page } = await openCluster(t, { query: "?practice=study-1-2", context: { ...context, viewport: { width: 390, height: 664 } } });

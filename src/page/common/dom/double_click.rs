@@ -1,10 +1,11 @@
 //! Keeps the second half of a double click or double tap from pressing a button that the first half has revealed.
 //!
 //! *Answer* turns into *Next question*, and *Partition the network* into its repair. A button that stays the same,
-//! such as *Step*, gets every click.
+//! such as *Step*, gets every click, and so does the switch between *Play* and *Pause*.
 
 use super::key_press::target;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use raftglass_text as text;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
@@ -41,6 +42,8 @@ pub fn guard() -> Option<[EventListener; 2]> {
         {
             event.prevent_default();
             event.stop_propagation();
+            // A third click is meant for the new button.
+            previous = None;
             return;
         }
         previous = Some(Click { event: event.clone(), name: button.as_ref().and_then(name) });
@@ -57,7 +60,9 @@ impl Click {
     fn has_revealed(&self, button: &Element) -> bool {
         let bounds = button.get_bounding_client_rect();
         let (x, y) = (f64::from(self.event.client_x()), f64::from(self.event.client_y()));
-        name(button) != self.name
+        let revealed = name(button);
+        revealed != self.name
+            && !(is_play_or_pause(self.name.as_deref()) && is_play_or_pause(revealed.as_deref()))
             && (bounds.left()..bounds.right()).contains(&x)
             && (bounds.top()..bounds.bottom()).contains(&y)
     }
@@ -65,4 +70,8 @@ impl Click {
 
 fn name(button: &Element) -> Option<String> {
     button.get_attribute("aria-label").or_else(|| button.text_content())
+}
+
+fn is_play_or_pause(name: Option<&str>) -> bool {
+    [text::PLAY, text::PAUSE].iter().any(|label| name == Some(label.as_str()))
 }
