@@ -36,6 +36,7 @@ use crate::page::write_raft;
 use raftglass_embed::{Options, PRACTICE, ScriptSource};
 use raftglass_run::{RunId, Unreadable};
 use raftglass_script::script::Script;
+use raftglass_sim::Micros;
 use raftglass_text as text;
 use raftglass_view::learn::script_start::ScriptStart;
 use std::cell::Cell;
@@ -63,6 +64,7 @@ type AddLessons =
 pub struct Stage {
     pub create_tools: fn(&mut PanelContext) -> AnyTools,
     pub create_narration: fn() -> Box<dyn Narrate>,
+    pub discard_restart: fn(&mut PanelContext, Option<Micros>),
     /// Explains why a saved run cannot be read. Its texts would add 2 kB to the first download.
     pub explain_unreadable: fn(&Unreadable) -> String,
 }
@@ -103,6 +105,7 @@ fetched_with!(stage, fetch_stage() -> Stage {
     Stage {
         create_tools: stage_tools::create,
         create_narration: narration::create,
+        discard_restart: stage_tools::discard_restart,
         explain_unreadable: text::unreadable,
     }
 });

@@ -6,7 +6,7 @@ use super::course_offer::CourseOffer;
 use super::{App, AppMsg, spawn};
 use crate::page::app::empty_state::EmptyState;
 use crate::page::app::lazy;
-use crate::page::app::open_run::OpenRun;
+use crate::page::app::open_run::{OpenRun, introduction};
 use crate::page::common::browser::{self, KeepReplaced, Opened, PageSession};
 use crate::page::common::message::open_request::{
     Access, Fetching, OpenOptions, OpenRequest, OpenStepResult, Outcome, RunSource, Ticket, UrlChange,
@@ -113,9 +113,14 @@ impl App {
         await_step(
             ctx,
             ticket,
-            Box::pin(
-                async move { OpenStepResult::Opened(opening::open(start, at, keep, on_progress, on).await) },
-            ),
+            Box::pin(async move {
+                let opened = opening::open(start, at, keep, on_progress, on.clone()).await;
+                if matches!(&opened, Opened::Ready(session) if introduction::was_left_before_power_cut(session))
+                {
+                    lazy::load(lazy::Level::Stage, &on).await;
+                }
+                OpenStepResult::Opened(opened)
+            }),
         );
     }
 

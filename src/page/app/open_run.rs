@@ -3,7 +3,7 @@
 mod brief_notice;
 mod commands;
 mod frame;
-mod introduction;
+pub mod introduction;
 mod layout;
 mod save_status;
 mod tool_loading;

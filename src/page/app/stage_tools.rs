@@ -22,7 +22,7 @@ use crate::page::stage::service::Service;
 use gloo_events::EventListener;
 use raftglass_embed::Panel;
 use raftglass_script::script::Script;
-use raftglass_sim::{Origin, World};
+use raftglass_sim::{Micros, Origin, World};
 use raftglass_text::Sentence;
 use raftglass_view::common::keys::Command;
 use raftglass_view::learn::prompt::PromptedAction;
@@ -44,6 +44,14 @@ pub struct StageTools {
     violation: ViolationHighlight,
     pub live_region: LiveRegion,
     _double_click_guard: Option<[EventListener; 2]>,
+}
+
+/// Takes back the restart that reopening the run has caused, and shows the time `past`, if there is one.
+pub fn discard_restart(PanelContext { run, timeline, .. }: &mut PanelContext, past: Option<Micros>) {
+    timeline.discard_restart(run);
+    if let Some(time) = past {
+        timeline.seek_to_time(run, time);
+    }
 }
 
 pub fn create(PanelContext { run, timeline, .. }: &mut PanelContext) -> Box<dyn Tools> {

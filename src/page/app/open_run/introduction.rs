@@ -3,6 +3,7 @@
 use super::OpenRun;
 use crate::page::app::lazy;
 use crate::page::app::tools::RunEvent;
+use crate::page::common::browser::PageSession;
 use crate::page::common::message::{Msg, Selection};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::{browser, opening};
@@ -43,6 +44,21 @@ fn lesson_button() -> Option<Button> {
     lazy::loaded().stage.and(next_button(FinishedTask::Introduction))
 }
 
+/// Returns the bookmark of a run that has just been reopened, unless it is outdated.
+fn current_bookmark(session: &PageSession) -> Option<Bookmark> {
+    let bookmark = Bookmark::read(&browser::run_note(session.run()?, BOOKMARK_NOTE)?)?;
+    // Opening the run has added the restart.
+    let actions = session.world().record().actions().len() as u64;
+    (bookmark.actions.checked_add(1)? == actions).then_some(bookmark)
+}
+
+/// Returns whether the introduction was left before the power cut. Continuing it then needs the chunk `stage`.
+pub fn was_left_before_power_cut(session: &PageSession) -> bool {
+    current_bookmark(session).is_some_and(|bookmark| {
+        !matches!(bookmark.steps.last(), Some((Moment::PowerCut | Moment::Restarted, _)))
+    })
+}
+
 impl Introduction {
     /// Returns whether a click on the cluster counts as *Next*.
     pub fn continues_on_click(&self) -> bool {
@@ -60,24 +76,18 @@ impl OpenRun {
     /// restart of the servers. They also continue in another tab, whereas the others need `is_reload`.
     pub fn resume_introduction(&mut self, is_reload: bool) -> Option<()> {
         let (run, now) = (self.session.run()?, self.session.now());
-        // Opening the run has added the restart.
         let actions = self.world().record().actions().len();
         if browser::run_note(run, POWER_CUT_NOTE) == Some(actions.to_string()) {
             return self.open_introduction(vec![(Moment::Restarted, now)], None);
         }
-        let mut bookmark = Bookmark::read(&browser::run_note(run, BOOKMARK_NOTE)?)?;
-        if bookmark.actions.checked_add(1)? != actions as u64 {
-            return None;
-        }
+        let mut bookmark = current_bookmark(&self.session)?;
         match bookmark.steps.last()?.0 {
             Moment::PowerCut => bookmark.steps.push((Moment::Restarted, now)),
             Moment::Restarted => {}
-            _ if is_reload => self.with_context(|context, _| {
-                context.timeline.discard_restart(context.run);
-                if let Some(time) = bookmark.past {
-                    context.timeline.seek_to_time(context.run, time);
-                }
-            }),
+            _ if is_reload => {
+                let discard_restart = lazy::loaded().stage?.discard_restart;
+                self.with_context(|context, _| discard_restart(context, bookmark.past));
+            }
             _ => return None,
         }
         self.open_introduction(bookmark.steps, bookmark.guess)
