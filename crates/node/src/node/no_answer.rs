@@ -24,7 +24,7 @@ impl fmt::Display for NoAnswer {
         match self {
             NoAnswer::Refused(reason) => write!(f, "refused: {reason}"),
             NoAnswer::NotDone(None) => {
-                f.write_str("not executed: cannot reach a leader. Is a majority of the servers running?")
+                f.write_str("not executed: cannot reach a leader. Is a majority of the servers running? A new cluster needs all")
             }
             NoAnswer::NotDone(Some(leader)) => {
                 write!(

@@ -91,7 +91,10 @@ fn decide(
         }
         None if lost.is_empty() && may_be_new => Verdict::Admitted(None),
         None if !replace => {
-            Verdict::Undecided(format!("is waiting for {}, whose data is lost", format_servers(lost)))
+            Verdict::Undecided(format!(
+                "is waiting for {}, whose data is lost. In a new cluster, run `create_directory` there instead of `create_replacement`",
+                format_servers(lost)
+            ))
         }
         // In a cluster of two, the other server has all committed entries, and no voter can have more.
         _ if intact_count < majority.min(peers.len()).max(1) => Verdict::Undecided(

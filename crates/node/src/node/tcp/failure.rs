@@ -85,7 +85,8 @@ impl fmt::Display for Failure {
             ),
             Failure::AlreadyJoined(data) => write!(
                 f,
-                "cannot create {}: its server has already joined a cluster. Start the server without this step",
+                "cannot create {}: its server has already joined a cluster. Start the server without this step. If a part of \
+                 its data is permanently lost, empty the directory, and run `create_replacement`",
                 data.display()
             ),
             Failure::Lost(data, peer) => write!(
