@@ -136,7 +136,7 @@ fn unsafe_step_after_a_warning_fails_the_test() {
         ),
     );
     assert!(printed.output.contains("failed: 3B BasicAgree"), "{printed:?}");
-    assert!(printed.output.contains("It cannot know that yet"), "{printed:?}");
+    assert!(printed.output.contains("it cannot know that any entry is committed"), "{printed:?}");
 }
 
 #[test]
