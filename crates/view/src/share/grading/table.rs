@@ -172,11 +172,10 @@ impl Table {
     /// Finds the columns with codes, and chooses them unless there is a [question](Table::question) about them.
     pub fn find_code_columns(&mut self, assignment: &Assignment) {
         // A row above the first code may be a header that resembles a student, such as one with the heading `1.0`.
-        let above = &self.rows[self.header + 1..self.first_code.max(self.header + 1)];
-        let may_have_header =
-            self.has_header || above.iter().any(|row| filled_width(row) == self.input_width());
-        let header = may_have_header.then(|| self.headings());
-        self.code_columns = CodeColumns::find(header, &self.rows[self.header + 1..], assignment);
+        let is_full = |row: &usize| filled_width(&self.rows[*row]) == self.input_width();
+        let header = if self.has_header { Some(self.header) } else { (1..self.first_code).find(is_full) };
+        let students = &self.rows[header.unwrap_or(self.header) + 1..];
+        self.code_columns = CodeColumns::find(header.map(|_| self.headings()), students, assignment);
         if self.code_columns.ambiguity.is_none() {
             self.choose_columns(self.code_columns.all.clone());
         }
