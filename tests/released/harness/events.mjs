@@ -48,5 +48,7 @@ export const pick = (value, names) => Object.fromEntries(names.map((name) => [na
 export function known(event) {
   const told = pick(event, ["kind", "number", "at", "step", ...(KINDS[event.kind] ?? [])]);
   if (told.message) told.message = pick(told.message, MESSAGE);
+  // The outcomes were recorded when events used the other spelling of these two actions.
+  if (told.line) told.line = told.line.replace(/^(disk S\d) fake-fsync$/, "$1 lie").replace(/^(disk S\d) real-fsync$/, "$1 sync");
   return told;
 }
