@@ -30,6 +30,7 @@ test("a link, a reload and a saved page read microseconds", async (t) => {
   const { page } = await openCluster(t, { query: `?speed=10&script=${encodeURIComponent(LESSON)}` });
   await reachesNote(page);
   await page.reload();
+  await page.getByRole("button", { name: "Watch from the beginning" }).click();
   await reachesNote(page);
 
   const other = await openCluster(t, { query: "?speed=10&seed=5" });
