@@ -56,7 +56,7 @@ export async function openAt(t, url, { context: options = {}, troublesExpected =
   if (!troublesExpected) t.after(() => assert.deepEqual(troubles, [], "the page complained"));
   await before?.(page);
   await page.goto(url);
-  /** The frame in the element that `selector` finds. */
-  const frameOf = async (selector) => (await page.waitForSelector(`${selector} >> iframe`)).contentFrame();
+  /** The frame in the first element that `selector` finds, even if a later element creates its frame sooner. */
+  const frameOf = async (selector) => (await page.waitForSelector(`${selector} >> nth=0 >> iframe`)).contentFrame();
   return { page, context, url, troubles, frameOf };
 }

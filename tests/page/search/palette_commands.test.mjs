@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { rendered } from "../harness/activity.mjs";
 import { leaderOf } from "../harness/cluster.mjs";
 import { advanceUntil } from "../harness/frames.mjs";
 import { openCluster, pastOpen } from "../harness/open.mjs";
@@ -22,6 +23,8 @@ async function choose(page, name) {
   await page.keyboard.press("Control+k");
   const field = page.locator("dialog [role=combobox]");
   await field.fill(name);
+  // The list reuses its elements, so a row that is found too early turns into another one.
+  await rendered(page);
   await page.locator(".pal-page").getByText(name, { exact: true }).click();
   await page.locator(".pal").waitFor({ state: "detached" });
 }
