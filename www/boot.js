@@ -198,7 +198,8 @@ function cover(state, { title, what, todo }, ...rest) {
   panel.setAttribute("aria-modal", "true");
   panel.setAttribute("aria-labelledby", heading.id);
   panel.hidden = false;
-  heading.focus({ preventScroll: true });
+  // A figure must not take the focus from the page around it.
+  if (parent === window || document.hasFocus()) heading.focus({ preventScroll: true });
 }
 
 function reload() {

@@ -211,6 +211,16 @@ test("if the browser cannot run the figures, the form gives that reason", async 
   await soon(() => old.locator("output").textContent(), /^未能存储。此浏览器版本过旧，无法运行 Raftglass。它缺少/);
 });
 
+test("a figure that cannot run leaves the focus in the form", async (t) => {
+  const before = (page) => page.addInitScript(() => {
+    delete globalThis.WebAssembly;
+    addEventListener("DOMContentLoaded", () => document.querySelector("#word input")?.focus({ preventScroll: true }));
+  });
+  const { page } = await open(t, "index.html", { before, troublesExpected: true });
+  await page.locator("#first-cluster").evaluate((figure) => figure.state().catch(() => {}));
+  assert.equal(await page.evaluate(() => document.activeElement.name), "word");
+});
+
 test("the open text is short, and has at most three new words before each figure", async (t) => {
   const { page } = await open(t, "index.html");
   for (const section of await page.locator("section:has(> figure)").all()) {
