@@ -27,13 +27,14 @@ use crate::page::common::{opening, preferences};
 use crate::page::embedding::host::{self, handle_calls_while_writing};
 use crate::page::learn::practice::question_code::QuestionCode;
 use crate::page::learn::{next_task, url_script};
+use crate::page::panels::dock::resize_handle;
 use crate::page::panels::panel::PanelContext;
 use crate::page::panels::rules::worker;
 use crate::page::share::dropped_and_pasted;
 use crate::page::share::saved_runs::{self, SavedRun};
 use crate::page::stage::narration::{self, Narrate};
 use crate::page::write_raft;
-use raftglass_embed::{Options, PRACTICE, ScriptSource};
+use raftglass_embed::{Dock, Layout, Options, PRACTICE, ScriptSource};
 use raftglass_run::{RunId, Unreadable};
 use raftglass_script::script::Script;
 use raftglass_sim::Micros;
@@ -44,6 +45,7 @@ use std::pin::Pin;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
+use web_sys::Element;
 use yew::{Callback, Html};
 
 /// How much of the tools is loaded or needed. Each level includes those before it.
@@ -90,6 +92,9 @@ pub struct Panels {
     pub dialog: fn(Dialog, &DialogProps) -> Html,
     /// Lists the runs that are saved in this browser, given the ID of the open one.
     pub saved_runs: fn(Option<&RunId>) -> Rc<[SavedRun]>,
+    pub resize_handle: fn(Layout, Dock, &Callback<Msg>) -> Html,
+    /// Tells the resize handles in the page about the sizes of their docks.
+    pub update_resize_handles: fn(&Element),
 }
 
 /// The entry points of the levels that are loaded.
@@ -122,6 +127,8 @@ fetched_with!(panels, fetch_panels() -> Panels {
         extend: panel_tools::extend,
         dialog: dialogs::dialog,
         saved_runs: saved_runs::list,
+        resize_handle: resize_handle::resize_handle,
+        update_resize_handles: resize_handle::update_aria_values,
     }
 });
 fetched_with!(panels, fetch_search() -> () { worker::serve() });

@@ -1,12 +1,11 @@
 //! One animation frame: advances the simulation, refreshes panels and paints messages and timers.
 
 use super::OpenRun;
-use crate::page::app::lazy::Level;
+use crate::page::app::lazy::{self, Level};
 use crate::page::app::tools::{self, RunEvent};
 use crate::page::common::dom::measure::SizeObserver;
 use crate::page::common::dom::query::{find, scroll_to};
 use crate::page::common::message::{Msg, Selection};
-use crate::page::panels::dock::resize_handle;
 use crate::page::panels::dock::sizes::docks_are_beside_stage;
 use crate::page::stage::motion::{PaintInput, Painter};
 use crate::page::stage::narration::Input;
@@ -178,8 +177,10 @@ impl OpenRun {
     pub(super) fn size_docks(&mut self, root: &NodeRef) {
         let Some(page) = root.cast::<Element>() else { return };
         self.dock_sizes.apply(&page, &self.layout);
-        if std::mem::take(&mut self.docks_changed) {
-            resize_handle::update_aria_values(&page);
+        if std::mem::take(&mut self.docks_changed)
+            && let Some(panels) = lazy::loaded().panels
+        {
+            (panels.update_resize_handles)(&page);
         }
         // A panel has its height only once it is loaded.
         if let Some(panel) =

@@ -2,7 +2,7 @@
 
 use super::OpenRun;
 use crate::page::app::header::Header;
-use crate::page::app::lazy::Level;
+use crate::page::app::lazy::{self, Level};
 use crate::page::app::tools::Slot;
 use crate::page::common::browser::host_settings;
 use crate::page::common::dom::key_press::target;
@@ -10,7 +10,6 @@ use crate::page::common::message::{Msg, Selection};
 use crate::page::common::opening;
 use crate::page::common::widgets::loading::Loading;
 use crate::page::common::widgets::memoized_component::{on_click, on_event, part};
-use crate::page::panels::dock::resize_handle;
 use crate::page::panels::dock::tabs::Tabs;
 use crate::page::stage::action_bar::ActionBar;
 use crate::page::stage::controls::Controls;
@@ -263,8 +262,8 @@ impl OpenRun {
             format!("dock {} shows-{}", if dock == Dock::Side { "side" } else { "bottom" }, front.name());
         html! {
             <aside {class} aria-label={if front == Panel::Logs { text::PANELS } else { front.title() }}>
-                if front != Panel::Logs {
-                    { resize_handle::resize_handle(self.layout, dock, &self.on) }
+                if let Some(panels) = lazy::loaded().panels.filter(|_| front != Panel::Logs) {
+                    { (panels.resize_handle)(self.layout, dock, &self.on) }
                 }
                 { part(Tabs { layout: self.layout, dock, on: self.on.clone() }) }
                 { match front {
