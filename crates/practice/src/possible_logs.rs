@@ -355,7 +355,7 @@ fn set_log_line(scenario: &Scenario, server: ServerId, log: &[Term]) -> Option<L
     let mut new = scenario.clone();
     let entry = |(index, term): (u64, &Term)| {
         let known = disks().find_map(|disk| disk.log().get(Index(index)).filter(|entry| entry.term == *term));
-        known.map_or_else(|| LogEntry { term: *term, command: Some(new.take_command()) }, LogEntry::of)
+        known.map_or_else(|| LogEntry::new(*term, Some(new.take_command())), LogEntry::of)
     };
     let log = (1..).zip(log).map(entry).collect();
     Some(step(Step::Holds(server, DiskState { term: newest, vote: None, log })))

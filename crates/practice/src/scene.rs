@@ -153,7 +153,7 @@ impl Scene {
     pub(super) fn lines(&self) -> Vec<Line> {
         let commands = self.commands();
         let disk = |server: &ServerInScene| {
-            let entry = |id: EntryId| LogEntry { term: id.term, command: commands.get(&id).cloned() };
+            let entry = |id: EntryId| LogEntry::new(id.term, commands.get(&id).cloned());
             let log = server.entries().map(entry).collect();
             Step::Holds(server.id, DiskState { term: server.term, vote: server.vote, log })
         };

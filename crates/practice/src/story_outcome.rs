@@ -128,7 +128,7 @@ fn final_logs_question(name: Name, story: Story) -> Option<Question> {
     let is_in_logs = |command: &str| last.iter().any(|entry| entry.command.as_deref() == Some(command));
     let option = |AcceptedCommand { term, command, .. }: &AcceptedCommand| {
         let right = is_in_logs(command);
-        let entry = LogEntry { term: *term, command: Some((*command).to_owned()) };
+        let entry = LogEntry::new(*term, Some((*command).to_owned()));
         let selector = if right { ServerSelector::All } else { ServerSelector::None };
         let found = step(Step::Expect(Condition::Servers(selector, Fact::Has(entry))));
         let shows = scenario.lines.iter().skip(1).cloned().chain([found]).collect();

@@ -79,7 +79,9 @@ impl Raft {
 
     /// Returns whether a candidate's log, which ends with the given entry, "is at least as up-to-date as
     /// receiver's log" (Figure 2, RequestVote RPC, step 2).
-    pub(super) fn is_up_to_date(&self, candidate: EntryId) -> bool {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_up_to_date(&self, candidate: EntryId) -> bool {
         let mine = self.log().last();
         match self.rules.up_to_date {
             // "If the logs have last entries with different terms, then the log with the later term is more up-to-date.

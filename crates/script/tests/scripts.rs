@@ -1,6 +1,7 @@
 //! Tests of whole scripts: syntax, documented examples and execution.
 
 mod answered;
+mod bare_terms;
 mod buttons;
 mod doc_examples;
 mod execution;

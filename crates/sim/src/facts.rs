@@ -8,7 +8,7 @@ mod network;
 mod writes;
 
 pub use availability::{Availability, Obstacle, unreadable_disks};
-pub use election::{is_vote_split, is_vote_split_on_any_network};
+pub use election::{is_vote_split, is_vote_split_on_any_network, possible_voters};
 pub use leaders::{
     current_leader, has_leader_in_latest_term, is_outdated, latest_term, leaders, newest_leader, running,
 };

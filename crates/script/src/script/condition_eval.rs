@@ -294,8 +294,8 @@ pub(super) fn voted_for(server: &Server) -> Option<ServerId> {
 }
 
 fn log_equals(log: &Log, entries: &[LogEntry]) -> bool {
-    let found = log.iter_from(Index(1)).map(|(_, entry)| LogEntry::of(entry));
-    log.last_index().0 == entries.len() as u64 && found.eq(entries.iter().cloned())
+    let mut pairs = entries.iter().zip(log.iter_from(Index(1)));
+    log.last_index().0 == entries.len() as u64 && pairs.all(|(wanted, (_, found))| wanted.matches(found))
 }
 
 fn entries(log: &Log) -> Vec<LogEntry> {

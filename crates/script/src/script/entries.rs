@@ -1,9 +1,11 @@
 //! Log entries and disk contents in script syntax. An entry is written as term and command: `1:a`,
-//! `2:"set x 5"`, `2:noop`.
+//! `2:"set x 5"`, `2:noop`. After `log`, it may be a bare term, as in the paper's figures.
 
 use super::line_error::{Expected, LineError};
 use super::quote;
 use super::reader::Reader;
+use super::remedies::Remedy;
+use super::setting_value::number_up_to;
 use raftglass_node::store;
 use raftglass_raft::{Durable, Entry, Log, Payload, ServerId, Term};
 use raftglass_sim::{Action, World};
@@ -16,6 +18,8 @@ pub struct LogEntry {
     pub term: Term,
     /// The command; `None` for a leader's no-op (§8).
     pub command: Option<String>,
+    /// Whether only the term is written. On a disk, the command is then empty. In a condition, any command matches.
+    pub is_bare: bool,
 }
 
 /// A server's persistent state as written in a script: `term 3 vote S2 log 1:a 3:b`.
@@ -33,20 +37,41 @@ const NOOP: &str = "noop";
 const EMPTY: &str = "empty";
 
 impl LogEntry {
-    /// Converts a Raft log entry. Invalid UTF-8 in the command is replaced with U+FFFD.
+    /// Creates an entry with a command, or with `None` a no-op.
     #[must_use]
-    pub fn of(entry: &Entry) -> LogEntry {
-        let command = match &entry.payload {
-            Payload::Noop => None,
-            Payload::Command(bytes) => Some(String::from_utf8_lossy(bytes).into_owned()),
-        };
-        LogEntry { term: entry.term, command }
+    pub fn new(term: Term, command: Option<String>) -> LogEntry {
+        LogEntry { term, command, is_bare: false }
     }
 
-    /// Returns whether `entry` has this term and command. Unlike [`LogEntry::of`], it copies nothing.
+    /// Creates an entry that is written as its term alone.
+    #[must_use]
+    pub fn bare(term: Term) -> LogEntry {
+        LogEntry { term, command: Some(String::new()), is_bare: true }
+    }
+
+    /// Converts a Raft log entry. An empty command gives a bare term, and invalid UTF-8 is replaced with U+FFFD.
+    #[must_use]
+    pub fn of(entry: &Entry) -> LogEntry {
+        match &entry.payload {
+            Payload::Noop => LogEntry::new(entry.term, None),
+            Payload::Command(bytes) if bytes.is_empty() => LogEntry::bare(entry.term),
+            Payload::Command(bytes) => {
+                LogEntry::new(entry.term, Some(String::from_utf8_lossy(bytes).into_owned()))
+            }
+        }
+    }
+
+    /// Returns whether `found` satisfies this entry of a condition.
+    #[must_use]
+    pub fn accepts(&self, found: &LogEntry) -> bool {
+        self.matches(&found.entry())
+    }
+
+    /// Like [`LogEntry::accepts`], for a Raft log entry.
     pub(super) fn matches(&self, entry: &Entry) -> bool {
         self.term == entry.term
             && match (&self.command, &entry.payload) {
+                _ if self.is_bare => true,
                 (None, Payload::Noop) => true,
                 (Some(command), Payload::Command(bytes)) => {
                     // Invalid UTF-8 is written as U+FFFD, which is not ASCII.
@@ -89,9 +114,7 @@ impl DiskState {
         match term {
             None => Ok(DiskState { term: last_term, vote, log }),
             Some((_, term)) if term >= last_term => Ok(DiskState { term, vote, log }),
-            Some((word, _)) => {
-                Err(reader.error(word, Expected::Number { before: "", min: last_term.0, max: u64::MAX }))
-            }
+            Some((word, _)) => Err(reader.error(word, Expected::Remedy(Remedy::TermOfLastEntry))),
         }
     }
 }
@@ -119,15 +142,26 @@ pub(super) fn read_entries(reader: &mut Reader<'_>) -> Result<Vec<LogEntry>, Lin
     if reader.take(EMPTY) {
         return Ok(Vec::new());
     }
-    let mut entries = vec![read_entry(reader, Term(1))?];
+    reader.note_expected(Expected::EntryOfTerm { min: 1 });
+    let mut entries = vec![read_entry_or_term(reader, Term(1))?];
     loop {
         let last_term = entries.last().map_or(Term(1), |entry| entry.term);
         reader.note_expected(Expected::EntryOfTerm { min: last_term.0 });
         if !reader.peek().text.starts_with(|first: char| first.is_ascii_digit()) {
             return Ok(entries);
         }
-        entries.push(read_entry(reader, last_term)?);
+        entries.push(read_entry_or_term(reader, last_term)?);
     }
+}
+
+fn read_entry_or_term(reader: &mut Reader<'_>, min_term: Term) -> Result<LogEntry, LineError> {
+    let word = reader.peek();
+    let Some(term) = number_up_to(word.text, u64::MAX) else { return read_entry(reader, min_term) };
+    if term < min_term.0 {
+        return Err(reader.error(word, Expected::EntryOfTerm { min: min_term.0 }));
+    }
+    reader.word();
+    Ok(LogEntry::bare(Term(term)))
 }
 
 /// Parses one entry whose term is at least `min_term`.
@@ -138,12 +172,13 @@ pub(super) fn read_entry(reader: &mut Reader<'_>, min_term: Term) -> Result<LogE
         return Err(reader.error(word, Expected::EntryOfTerm { min: min_term.0 }));
     }
     let command = if reader.take(NOOP) { None } else { Some(reader.text()?) };
-    Ok(LogEntry { term: Term(term), command })
+    Ok(LogEntry::new(Term(term), command))
 }
 
 impl fmt::Display for LogEntry {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.command {
+            _ if self.is_bare => self.term.fmt(f),
             None => write!(f, "{}:{NOOP}", self.term),
             Some(command) if command == NOOP => write!(f, "{}:\"{NOOP}\"", self.term),
             Some(command) => write!(f, "{}:{}", self.term, quote::Text(command)),

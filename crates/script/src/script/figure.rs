@@ -1,9 +1,10 @@
-//! The structure of a playable figure, which is a script with buttons, and the concepts that it can hide.
+//! The concepts that a script can hide, and the structure of a playable figure, which is a script with buttons.
 
 use super::line_error::{Expected, LineError};
 use super::lines::Line;
 use super::reader::Reader;
 use super::step::Step;
+use super::subject::{Detail, Subject};
 
 /// An item of a `hide` line: something that the text around a figure has not introduced.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -21,10 +22,15 @@ pub enum Concept {
     Headings,
     /// `citations`: references to the paper.
     Citations,
+    /// `ring`: the circle of servers. The logs then fill the picture.
+    Ring,
+    /// `commands`: the commands of entries, which then show only their terms.
+    Commands,
 }
 
 /// The keywords, in the order of [`Concept`].
-const CONCEPT_WORDS: &[&str] = &["terms", "votes", "timers", "logs", "headings", "citations"];
+const CONCEPT_WORDS: &[&str] =
+    &["terms", "votes", "timers", "logs", "headings", "citations", "ring", "commands"];
 
 impl Concept {
     /// Returns the keyword in a script.
@@ -33,9 +39,40 @@ impl Concept {
         CONCEPT_WORDS[self as usize]
     }
 
+    /// Returns the concepts that a script hides. Bare terms on a disk imply [`Concept::Commands`].
+    #[must_use]
+    pub fn hidden_in(lines: &[Line]) -> Vec<Concept> {
+        let mut hidden = Vec::new();
+        for concept in lines.iter().flat_map(Concept::hidden_by) {
+            if !hidden.contains(concept) {
+                hidden.push(*concept);
+            }
+        }
+        hidden
+    }
+
+    fn hidden_by(line: &Line) -> &[Concept] {
+        match line {
+            Line::Hide(concepts) => concepts,
+            Line::Step { step: Step::Holds(_, disk), .. } if disk.log.iter().any(|entry| entry.is_bare) => {
+                &[Concept::Commands]
+            }
+            _ => &[],
+        }
+    }
+
     /// Parses one or more items, up to the end of the line.
     pub(super) fn read_all(reader: &mut Reader<'_>) -> Result<Vec<Concept>, LineError> {
-        let all = [Self::Terms, Self::Votes, Self::Timers, Self::Logs, Self::Headings, Self::Citations];
+        let all = [
+            Self::Terms,
+            Self::Votes,
+            Self::Timers,
+            Self::Logs,
+            Self::Headings,
+            Self::Citations,
+            Self::Ring,
+            Self::Commands,
+        ];
         let mut concepts = Vec::new();
         while concepts.is_empty() || !reader.at_end() {
             let word = reader.word();
@@ -46,7 +83,7 @@ impl Concept {
     }
 }
 
-/// A requirement on the lines of a playable figure.
+/// A requirement on the lines of a playable figure, or on the concepts that a script hides.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum FigureRule {
     /// A button has a label in quotes, unless it is one of the bar's actions.
@@ -63,8 +100,14 @@ pub enum FigureRule {
     SolutionLast,
     /// A figure has no questions, prompts, `show` or `forbid` lines.
     NoLesson,
-    /// Only a script with buttons has a `hide` or `any-order` line.
+    /// Only a script with buttons has an `any-order` line.
     HasButton,
+    /// The ring or the logs stay visible.
+    RingOrLogs,
+    /// Entries show their terms or their commands.
+    TermsOrCommands,
+    /// `show electable` needs `hide ring`, because the ring has no room for its labels.
+    HidesRing,
 }
 
 impl FigureRule {
@@ -76,6 +119,12 @@ impl FigureRule {
     /// Returns the index of each line that breaks a rule.
     pub(super) fn violations(lines: &[Line]) -> Vec<(usize, FigureRule)> {
         let is_figure = lines.iter().any(|line| matches!(line, Line::Button(_)));
+        let hidden = Concept::hidden_in(lines);
+        let hides_both = |items: &[Concept], pair: [Concept; 2]| {
+            pair.iter().all(|concept| hidden.contains(concept))
+                && pair.iter().any(|concept| items.contains(concept))
+        };
+        let lacks_margin = !is_figure && !hidden.contains(&Concept::Ring);
         let mut names = Vec::new();
         let mut has_started = false;
         let mut is_in_solution = false;
@@ -88,7 +137,14 @@ impl FigureRule {
                 Line::Step { step: Step::Press(name), .. } if !names.contains(&name.as_str()) => {
                     Self::KnownButton
                 }
-                Line::Hide(_) | Line::AnyOrder if !is_figure => Self::HasButton,
+                Line::Hide(items) if hides_both(items, [Concept::Ring, Concept::Logs]) => Self::RingOrLogs,
+                Line::Hide(items) if hides_both(items, [Concept::Terms, Concept::Commands]) => {
+                    Self::TermsOrCommands
+                }
+                Line::Show(items) if lacks_margin && items.contains(&Subject::Detail(Detail::Electable)) => {
+                    Self::HidesRing
+                }
+                Line::AnyOrder if !is_figure => Self::HasButton,
                 _ if !is_figure => continue,
                 Line::Button(_) | Line::Goal { .. } | Line::AnyOrder if is_in_solution => Self::SolutionLast,
                 Line::Button(_) if names.len() == Self::MAX_BUTTONS => Self::Limit,
@@ -122,6 +178,11 @@ impl FigureRule {
             Self::SolutionLast => "this line above the solution's first press or wait",
             Self::NoLesson => "another line: this one has no effect in a script with buttons",
             Self::HasButton => "a button line in this script",
+            Self::RingOrLogs => "either ring or logs: one of them must stay visible",
+            Self::TermsOrCommands => {
+                "either terms or commands: an entry must show one, and bare terms hide commands"
+            }
+            Self::HidesRing => "the line `hide ring` in this script, which makes room for electable",
         }
     }
 }

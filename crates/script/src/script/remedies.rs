@@ -35,6 +35,8 @@ pub enum Remedy {
     NoThen,
     /// A comment on its own line.
     CommentLine,
+    /// A disk's term that is not older than its last entry.
+    TermOfLastEntry,
 }
 
 /// Verbs that are unknown, or not allowed everywhere, each with the verb that is nearest in meaning.
@@ -67,6 +69,9 @@ impl Remedy {
             Self::NoOr => "the end of the line: there is no `or`, but `any` can replace a server",
             Self::NoThen => "a new line for each stage: only a goal has `then`",
             Self::CommentLine => "a comment on a line of its own, starting with //",
+            Self::TermOfLastEntry => {
+                "at least the last entry's term: no server has an entry from a later term than its own"
+            }
         }
     }
 }

@@ -40,6 +40,8 @@ pub enum Detail {
     Conclusions,
     /// `consequences`: what follows a safety violation, which otherwise stops the lesson.
     Consequences,
+    /// `electable`: the number of votes that each server's log could get.
+    Electable,
 }
 
 impl Detail {
@@ -53,6 +55,7 @@ impl Detail {
         Detail::Reason,
         Detail::Conclusions,
         Detail::Consequences,
+        Detail::Electable,
     ];
 
     /// Returns the keyword in a script.
@@ -72,6 +75,7 @@ const KEYWORDS: &[&str] = &[
     "reason",
     "conclusions",
     "consequences",
+    "electable",
     "entry",
     "message",
 ];

@@ -84,7 +84,10 @@ fn mistakes_have_their_line() {
         ("? Why?\nbutton write", 1, FigureRule::NoLesson),
         ("elect S1\nany-order", 2, FigureRule::HasButton),
         ("button write\npress write\nany-order", 3, FigureRule::SolutionLast),
-        ("elect S1\nhide terms", 2, FigureRule::HasButton),
+        ("elect S1\nhide ring logs", 2, FigureRule::RingOrLogs),
+        ("hide terms commands", 1, FigureRule::TermsOrCommands),
+        ("disk S1 holds log 1\nhide terms", 2, FigureRule::TermsOrCommands),
+        ("show electable\n> Who wins?", 1, FigureRule::HidesRing),
     ] {
         let errors = Script::parse(text).unwrap_err();
         let found: Vec<_> = errors.iter().map(|error| (error.line, error.error.expected)).collect();

@@ -57,7 +57,7 @@ fn any_log() -> impl Strategy<Value = Vec<LogEntry>> {
         let mut newest = 0;
         let later = |(more, command): (u32, Option<String>)| {
             newest += u64::from(more) + 1;
-            LogEntry { term: Term(newest), command }
+            if more % 4 == 0 { LogEntry::bare(Term(newest)) } else { LogEntry::new(Term(newest), command) }
         };
         entries.into_iter().map(later).collect()
     })

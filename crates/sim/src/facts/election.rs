@@ -1,4 +1,4 @@
-//! Whether a vote is split (§5.2).
+//! Whether a vote is split (§5.2), and which votes a server could get (§5.4.1).
 
 use super::{Availability, running};
 use crate::{Server, World};
@@ -16,6 +16,16 @@ pub fn is_vote_split(world: &World) -> bool {
 #[must_use]
 pub fn is_vote_split_on_any_network(world: &World) -> bool {
     is_split(world, &|_, _| true)
+}
+
+/// Returns the servers that `candidate` reaches and whose logs would let them vote for it, including itself. Their
+/// terms and the votes that they have given are ignored. The set is empty if `candidate` is stopped or suspended.
+#[must_use]
+pub fn possible_voters(world: &World, candidate: &Server) -> ServerSet {
+    let reached = Availability::of_links(world).reached_by(candidate.id());
+    let would_vote =
+        |voter: &&Raft| voter.id() == candidate.id() || voter.is_up_to_date(candidate.log().last());
+    running(world).filter(would_vote).map(Raft::id).filter(|voter| reached.contains(*voter)).collect()
 }
 
 /// Whether a candidate, the first argument, can exchange messages with a voter.

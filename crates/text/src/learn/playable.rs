@@ -109,6 +109,11 @@ pub(crate) fn expected(rule: FigureRule) -> String {
         FigureRule::SolutionLast => t!("this line above the solution's first press or wait"),
         FigureRule::NoLesson => t!("another line: this one has no effect in a script with buttons"),
         FigureRule::HasButton => t!("a button line in this script"),
+        FigureRule::RingOrLogs => t!("either ring or logs: one of them must stay visible"),
+        FigureRule::TermsOrCommands => {
+            t!("either terms or commands: an entry must show one, and bare terms hide commands")
+        }
+        FigureRule::HidesRing => t!("the line “hide ring” in this script, which makes room for electable"),
     };
     fixed.to_owned()
 }

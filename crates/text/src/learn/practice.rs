@@ -248,7 +248,7 @@ pub fn shown(question: &Question, answer: &Answer) -> Option<String> {
             Prompt::Committed(Committed { known: Some(_), .. }),
             Step::Wait(Wait::Until { condition: Condition::Servers(selector, fact), .. }),
         ) => match (selector, fact) {
-            (ServerSelector::None, Fact::Has(LogEntry { term, command: Some(command) })) => Some(t!(
+            (ServerSelector::None, Fact::Has(LogEntry { term, command: Some(command), .. })) => Some(t!(
                 "{winner} is elected without command {command} of term {term}, and its own entry replaces it. So that was not committed.",
                 winner = last_proposer?,
                 command,

@@ -239,6 +239,9 @@ fn describe_number(servers: &str, number: Number, found: u64) -> String {
 }
 
 fn entry(entry: &LogEntry) -> String {
+    if entry.is_bare {
+        return t!("one from term {term}", term = entry.term);
+    }
     let command = entry.command.as_deref().unwrap_or(NOOP.as_str());
     t!("{command} from term {term}", command, term = entry.term)
 }
@@ -246,7 +249,7 @@ fn entry(entry: &LogEntry) -> String {
 /// Describes the first difference between the actual log, `found`, and the one in a learner's answer,
 /// `wanted`.
 fn describe_log_difference(servers: &str, wanted: &[LogEntry], found: &[LogEntry]) -> String {
-    let same = wanted.iter().zip(found).take_while(|(wanted, found)| wanted == found).count();
+    let same = wanted.iter().zip(found).take_while(|(wanted, found)| wanted.accepts(found)).count();
     let index = same + 1;
     match (wanted.get(same), found.get(same)) {
         (Some(wanted), Some(found)) => t!(

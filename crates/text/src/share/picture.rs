@@ -60,6 +60,7 @@ pub const FROM: Label = label!("From");
 /// Label of the field for the virtual time at which an animated SVG ends.
 pub const TO: Label = label!("to");
 pub const SAVE: Label = label!("Save as SVG");
+pub const SAVE_STILL: Label = label!("Save a still picture");
 
 /// Returns the label of the option to export the last `millis` milliseconds before the current position as an
 /// animated SVG.

@@ -19,11 +19,17 @@ pub fn log_summary(server: ServerId, last: Index, commit: Index, newest: &str) -
     }
     let entries =
         if last == Index(1) { t!("1 entry").to_string() } else { t!("{number} entries", number = last) };
+    if newest.is_empty() {
+        return t!("{server}: {entries}, commitIndex {commit}", server, entries, commit);
+    }
     t!("{server}: {entries}, commitIndex {commit}, newest {newest}", server, entries, commit, newest)
 }
 
 /// Returns the tooltip of a log entry. `state` is `COMMITTED`, `ON_DISK`, `IN_MEMORY` or `IN_LOG`.
 pub fn entry_title(index: Index, term: Term, command: &str, state: Label) -> String {
+    if command.is_empty() {
+        return t!("index {index}, term {term} ({state})", index, term, state);
+    }
     t!("index {index}, term {term}: {command} ({state})", index, term, command, state)
 }
 

@@ -81,7 +81,7 @@ pub fn mismatch(
     let next = match next {
         None => t!("{leader} must try earlier", leader),
         Some(Index::ZERO) => t!("{leader} tries from the start", leader),
-        Some(index) => t!("{leader} tries entry {index} next", leader, index),
+        Some(index) => t!("{leader} tries prevLogIndex {index} next", leader, index),
     };
     [title, joined([terms, Some(next)])]
 }

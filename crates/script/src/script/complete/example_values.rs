@@ -27,7 +27,7 @@ impl Examples<'_> {
             Expected::Quoted => self.quoted(),
             Expected::Text => self.texts(),
             Expected::Entry => entries(1),
-            Expected::EntryOfTerm { min } => entries(min),
+            Expected::EntryOfTerm { min } => [entries(min), vec![min.to_string()]].concat(),
             Expected::Wait => [self.durations(), vec!["3 events".to_owned()]].concat(),
             Expected::Comparison => {
                 let operators = OPERATORS.iter().map(|operator| (*operator).to_owned());

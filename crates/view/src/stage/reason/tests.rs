@@ -124,7 +124,7 @@ fn the_probe_moves_left_until_the_logs_agree() {
     assert_told(
         &format!("{repair}wait until S1 next S4 3\nwait 1ms"),
         "S4's entry 3 is from another term, so S1 steps back until their logs agree.",
-        "S1@3 | S4@3 | ≠4 | ≠3 | ?2 | S4 rejects, since its entry 3 differs | It is from term 2, not 3 · S1 tries entry 2 next",
+        "S1@3 | S4@3 | ≠4 | ≠3 | ?2 | S4 rejects, since its entry 3 differs | It is from term 2, not 3 · S1 tries prevLogIndex 2 next",
     );
     assert_told(
         &format!("{repair}wait until S4 last 4"),
