@@ -402,7 +402,7 @@ async function reason() {
 /** The newest CSS features that the styles need. They decide the versions in tools/site/browsers.json. */
 const REQUIRED_CSS = ["selector(:has(a))", "(grid-template-columns: subgrid)", "(height: 1lh)", "(zoom: 2)"];
 
-/** In the article, the chunks arrive before the program (www/learn/preload.js), so their style sheet would be a round of its own. */
+/** In the article, the chunks arrive before the program (www/learn/preload.js), so their style sheets would be a round of its own. */
 function preloadChunkStyles() {
   try {
     if (!parent.raftglassChunks) return;
@@ -411,7 +411,9 @@ function preloadChunkStyles() {
     return;
   }
   // Without `./`, src/page/common/dom/style_sheet.rs would mistake this link for its own.
-  document.head.append(element("link", { rel: "preload", as: "style", href: `./${raftglassUrl("later.css")}` }));
+  for (const sheet of ["later.css", "lessons.css"]) {
+    document.head.append(element("link", { rel: "preload", as: "style", href: `./${raftglassUrl(sheet)}` }));
+  }
 }
 
 async function load({ css, js, wasm }) {

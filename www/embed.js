@@ -4,7 +4,7 @@
 import { availableHeight, columnHeight, scaleToFit, setHeight } from "./embedding/fit.js";
 import { course, observePage, pageLanguage, pageTheme, scrollPage } from "./embedding/host-page.js";
 import { positionKey, savedPosition, savePosition } from "./embedding/position.js";
-import { isInSlide, isOnHiddenSlide, isOutOfReach, pressKey, stepKey } from "./embedding/slides.js";
+import { isInSlide, isOnHiddenSlide, isOutOfReach, pressKey, recentreSlide, stepKey } from "./embedding/slides.js";
 import { decode, fetchFile, fetchFileSync, hasMarkdownOutput, hasUnreadableScript, inlineScript } from "./embedding/source.js";
 import { renderStill } from "./embedding/still.js";
 import { styles } from "./embedding/styles.js";
@@ -342,7 +342,9 @@ class RaftGlass extends HTMLElement {
     const room = wanted === null ? availableHeight(box) : null;
     const isPlayable = (this.#source?.hasButtons ?? BUTTON_LINE.test(this.#script())) && !this.hasAttribute("panels");
     const height = wanted ?? room ?? (this.#requestedHeight || columnHeight(box.clientWidth, isPlayable));
+    const before = box.style.height;
     setHeight(box, /^\d+$/.test(height) ? `${height}px` : height);
+    if (box.style.height !== before) recentreSlide(this);
     const isInColumn = wanted === null && room === null;
     box.classList.toggle("in-column", isInColumn && !this.hasAttribute("panels"));
     // Panels and exercises scroll instead.

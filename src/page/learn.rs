@@ -3,6 +3,7 @@
 //! `learn_dialog`, `url_script` and `task_resumption` fetch a task, and request its run. There, `platform` connects the
 //! task to the browser, and `task_card` draws it.
 
+pub mod board;
 pub mod card;
 pub mod card_focus;
 pub mod card_keys;

@@ -73,6 +73,19 @@ test("the stage", async (t) => {
     assert.match(code, /^answers=first-election-1\.1-/);
   });
 
+  await t.test("in the log view, each server is level with its log, also on a projector", async () => {
+    for (const [query, width, height] of [["&present", 1920, 1080], ["", 1440, 900]]) {
+      await page.resize(width, height);
+      await page.goto(`${server.url}?lesson=figure-7&speed=10${query}`);
+      await shows(".board #entry-S5-12", "7");
+      const { x, y } = await page.until(centreOf, "S5");
+      await page.until((x, y) => {
+        const rightOfServer = Array.from({ length: 40 }, (_, step) => document.elementFromPoint(x + 12 * step, y));
+        return rightOfServer.some((element) => element?.closest("#entry-S5-1"));
+      }, x, y);
+    }
+  });
+
   await t.test("a playable figure in a host page ticks its goal", async () => {
     await page.goto(`${server.url}course.html`);
     await driver.switchTo().frame(await page.until(() => document.querySelector("raft-glass").shadowRoot?.querySelector("iframe[src]")));

@@ -129,9 +129,13 @@ wait until leader
 propose S1 "set x 5"
 wait until all commit 2`;
 
-/** The moving pictures: each with its script, and which part of it is drawn. */
+/** The guide's script for Figure 7. */
+const FIGURE_7 = /\/\/ Figure 7[^`]+/.exec(readFileSync(new URL("../../docs/guides/writing-lessons.md", import.meta.url), "utf8"))?.[0] ?? "";
+
+/** The pictures that the CLI draws: each with its script, and which part of it is drawn. */
 export const MOVING = {
   "election.svg": { script: ELECTION, options: ["--from", "150ms", "--title", "Five servers elect a leader, which then commits a command"] },
+  "figure-7.svg": { script: FIGURE_7, options: ["--still", "--title", "Figure 7: who can be elected?"] },
 };
 
 /**

@@ -23,6 +23,14 @@ export function isInSlide(host) {
 }
 
 /**
+ * Makes reveal.js centre a figure's slide again. After a jump, it has done so before the figure had its height.
+ * @param {Element} host
+ */
+export function recentreSlide(host) {
+  if (host.closest(".reveal.center .present")) dispatchEvent(new Event("resize"));
+}
+
+/**
  * Returns whether a figure with the attribute `clicker` is not on the current slide. Every tool hides slides in its own
  * way, so this tests whether a pointer could reach the figure. That also excludes covered slides.
  * @param {Element} host

@@ -176,8 +176,12 @@ pub fn preload(level: Level) {
 }
 
 async fn fetch(level: Level) -> Option<Loaded> {
-    style_sheet::fetch(if level < Level::Panels { &["later.css"] } else { &["later.css", "dialogs.css"] })
-        .await?;
+    let sheets: &[&str] = match level {
+        Level::Nothing | Level::Stage => &["later.css"],
+        Level::Lessons => &["later.css", "lessons.css"],
+        Level::Panels => &["later.css", "lessons.css", "dialogs.css"],
+    };
+    style_sheet::fetch(sheets).await?;
     let stage = Some(fetch_stage().await.ok()?);
     let lessons = if level >= Level::Lessons { Some(fetch_lessons().await.ok()?) } else { None };
     let mut panels = None;

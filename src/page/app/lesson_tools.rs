@@ -10,6 +10,7 @@ use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
 use crate::page::common::message::{exits, learn::TaskMsg};
 use crate::page::common::widgets::memoized_component::part;
 use crate::page::embedding::host::{Host, Hosted};
+use crate::page::learn::board::BoardState;
 use crate::page::learn::learn_dialog::LearnDialog;
 use crate::page::learn::platform::with_task_run;
 use crate::page::learn::playable::{self, FigureBar, InertPicture};
@@ -36,6 +37,7 @@ pub struct LessonTools {
     pub stage: StageTools,
     pub learning: Learning,
     pub learn_dialog: LearnDialog,
+    pub board: BoardState,
     card: CardState,
     picture: InertPicture,
     host: Host,
@@ -52,6 +54,7 @@ pub fn extend(
     Some(Box::new(LessonTools {
         stage: downcast(stage)?,
         learning: with_task_run(run, timeline, |run| Learning::new(run, source_script, script_start)),
+        board: BoardState::default(),
         card: CardState::default(),
         picture: InertPicture::default(),
         learn_dialog: LearnDialog::default(),
@@ -100,6 +103,7 @@ impl Tools for LessonTools {
                 return false;
             }
             RunEvent::Paint => {
+                self.board.after_render();
                 self.host.watch_height();
                 self.picture.set(has_only_buttons);
                 self.card.after_render(&self.learning, run.playback.playing);
@@ -122,6 +126,9 @@ impl Tools for LessonTools {
         match slot {
             Slot::Dialog(Dialog::Learn) => self.learn_dialog.view(on),
             Slot::TaskCard => self.card.view(&self.learning, on),
+            Slot::Board(logs, marks) => {
+                self.board.view(logs, marks.and_then(|marks| marks.subjects.reason.clone()))
+            }
             Slot::FigureBar => match self.learning.playable() {
                 Some(view) => part(FigureBar { view: view.clone(), on: on.clone() }),
                 None => Html::default(),
@@ -169,6 +176,10 @@ impl Tools for LessonTools {
                 .player
                 .as_ref()
                 .is_some_and(|player| matches!(player.start.task, Some(Task::RulesRun)))
+    }
+
+    fn lay_out_board(&mut self, width: f64, height: f64) -> Option<Ring> {
+        self.board.lay_out(width, height)
     }
 
     fn scene(&self) -> Option<&Scene> {
@@ -287,6 +298,7 @@ impl LessonTools {
         }
         with_task_run(context.run, context.timeline, |run| self.learning.refresh(run));
         *context.run.forbidden = self.scene().and_then(|scene| scene.forbidden.clone()).unwrap_or_default();
+        self.board.refresh(&self.learning, context.run.session.world());
         self.update_page_keys();
     }
 

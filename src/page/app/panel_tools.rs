@@ -7,6 +7,7 @@ use crate::page::common::message::learn::{LearnMsg, PrintMsg};
 use crate::page::common::message::panels::DiagramMsg;
 use crate::page::common::message::tools::GradesMsg;
 use crate::page::common::message::tools::ShareMsg;
+use crate::page::common::message::tools::SvgExportMsg;
 use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::download::DownloadFallback;
@@ -17,7 +18,7 @@ use crate::page::panels::panel::PanelContext;
 use crate::page::search::palette::PaletteTool;
 use crate::page::share::grades::GradesDialog;
 use crate::page::share::links_and_files::Share;
-use crate::page::share::picture::SvgExportTool;
+use crate::page::share::picture::{self, SvgExportTool};
 use crate::page::share::storyboard::{self, StoryboardDialog};
 use crate::page::stage::ring::Overlay;
 use raftglass_sim::{Origin, World};
@@ -161,6 +162,10 @@ impl Tools for PanelTools {
         self.lessons.plays_to_next_text()
     }
 
+    fn lay_out_board(&mut self, width: f64, height: f64) -> Option<Ring> {
+        self.lessons.lay_out_board(width, height)
+    }
+
     fn scene(&self) -> Option<&Scene> {
         self.lessons.scene()
     }
@@ -191,6 +196,9 @@ impl PanelTools {
                 self.lessons.learn_dialog.printable_exam.save(context.run.on);
             }
             ToolMsg::File(msg) => self.files.set_file(msg),
+            ToolMsg::Picture(SvgExportMsg::SaveStill) => {
+                picture::save_still(context.run, self.lessons.scene(), self.lessons.board.plan());
+            }
             ToolMsg::Picture(msg) => self.picture.handle_message(context.run, context.timeline, msg),
             ToolMsg::Storyboard(msg) => {
                 self.storyboard.iter_mut().for_each(|dialog| dialog.handle_message(msg, context.run.on));

@@ -4,6 +4,7 @@
 use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
 use crate::page::common::safety_stop::SafetyStop;
 use crate::page::panels::panel::PanelContext;
+use crate::page::stage::logs;
 use crate::page::stage::narration::Marks;
 use crate::page::stage::ring::Overlay;
 use crate::page::timeline::Timeline;
@@ -87,6 +88,12 @@ pub trait Tools: Any {
         false
     }
 
+    /// Lays out the log view for a stage of this size, and returns its column of servers. Returns `None` if the
+    /// task has the ring.
+    fn lay_out_board(&mut self, _width: f64, _height: f64) -> Option<Ring> {
+        None
+    }
+
     /// Returns the picture of the open lesson or challenge.
     fn scene(&self) -> Option<&Scene> {
         None
@@ -165,6 +172,8 @@ pub enum Slot<'a> {
     WrongAnswer,
     /// The service, the narration's marks, highlights and the hint for newcomers, which are drawn on the ring.
     OnStage(&'a Rc<Ring>, Option<&'a Marks>),
+    /// The table of the log view, with the properties that it would have beside the ring.
+    Board(&'a logs::Props, Option<&'a Marks>),
     /// The layer over the whole page: the context menu, presenter controls and live region.
     TopLayer,
 }

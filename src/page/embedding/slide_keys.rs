@@ -23,7 +23,7 @@ pub fn of_event(event: &Event) -> Option<&'static str> {
         _ if is_in(&target, "dialog[open], .menu, textarea, [contenteditable]") => true,
         "PageDown" | "PageUp" => false,
         _ if is_field(&target) => true,
-        "Escape" => find(".selection-card, .reason").is_some(),
+        "Escape" => find(".stage-card").is_some(),
         _ => is_in(&target, "input, [role=slider], .logs") && has_keyboard_focus(&target),
     };
     (!is_needed).then_some(key)

@@ -1,4 +1,5 @@
-//! The dialog that exports a time range of the run as an animated SVG, with a preview.
+//! The dialog that exports a time range of the run as an animated SVG, with a preview, or the displayed moment as a
+//! still one.
 
 use crate::page::common::dom::generated_file::{Content, File};
 use crate::page::common::message::Msg;
@@ -13,7 +14,9 @@ use js_sys::encode_uri_component;
 use raftglass_embed::Speed;
 use raftglass_sim::{Micros, ReplayEnd, World};
 use raftglass_text::share::picture as text;
-use raftglass_view::share::picture::{Clip, Picture, Refusal, picture};
+use raftglass_view::learn::scene::Scene;
+use raftglass_view::share::picture::{Clip, Picture, Refusal, picture, still, still_of_scene};
+use raftglass_view::stage::board::Plan;
 use raftglass_view::timeline::Kind;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{AttrValue, Callback, Event, Html, TargetCast as _, html};
@@ -65,11 +68,10 @@ impl SvgExportTool {
             }
             SvgExportMsg::Save => {
                 let Ok(preview) = &options.preview else { return };
-                let name =
-                    format!("raftglass-{}-{}ms.svg", run.session.world().setup().seed, options.range.0);
-                let content = Content::Text(preview.picture.svg.clone().into(), "image/svg+xml");
-                download::save(File { name, content }, run.on);
+                save(run, &format!("{}ms", options.range.0), &preview.picture);
             }
+            // It needs the open task: see `save_still`.
+            SvgExportMsg::SaveStill => {}
         }
     }
 
@@ -92,9 +94,28 @@ impl SvgExportTool {
                     },
                     Err(error) => html! { <p class="failed" role="status">{ error }</p> },
                 } }
+                <div class="share-file">{ Button::new(text::SAVE_STILL, SvgExportMsg::SaveStill.into()).view(on) }</div>
             </div>
         }
     }
+}
+
+/// Saves the displayed moment, with the picture of the open task if there is one.
+pub fn save_still(run: &RunState, scene: Option<&Scene>, plan: Option<Plan>) {
+    let world = run.session.world();
+    let picture = match scene {
+        Some(scene) => still_of_scene(world, scene, plan),
+        None => still(world, None),
+    };
+    save(run, &format!("{}ms-still", world.now().0 / 1_000), &picture);
+}
+
+fn save(run: &RunState, suffix: &str, picture: &Picture) {
+    let name = format!("raftglass-{}-{suffix}.svg", run.session.world().setup().seed);
+    download::save(
+        File { name, content: Content::Text(picture.svg.clone().into(), "image/svg+xml") },
+        run.on,
+    );
 }
 
 impl SvgExportOptions {

@@ -10,13 +10,10 @@ use raftglass_text::stage as text;
 use raftglass_view::learn::prompt::{PromptedAction, Target};
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::panels::network::partition::Groups;
-use raftglass_view::stage::geometry::{Ring, TIMER_GAP};
+use raftglass_view::stage::geometry::Ring;
 use raftglass_view::stage::lines_between_servers::px;
 use raftglass_view::stage::reason::Part;
 use yew::{Html, html};
-
-/// The distance of a server's highlight from its timer, in CSS pixels.
-const HIGHLIGHT_GAP: f64 = 6.0;
 
 #[derive(Default)]
 pub struct Annotations {
@@ -29,6 +26,7 @@ pub struct Annotations {
     searched_actions: usize,
     /// The name of the storage that has the disks, while the hint invites a reload.
     storage: Option<&'static str>,
+    selected: Option<ServerId>,
 }
 
 impl Annotations {
@@ -36,6 +34,7 @@ impl Annotations {
         let world = run.session.world();
         self.has_interacted |=
             *run.selection != Selection::Nothing || world.record().actions().len() > self.introduced_actions;
+        self.selected = run.selection.server();
         let actions = world.record().actions();
         let searched = std::mem::replace(&mut self.searched_actions, actions.len());
         self.has_reloaded |=
@@ -63,9 +62,9 @@ impl Annotations {
         html! {
             <>
             if let Some(Part::Server(server)) = pointed {
-                { highlights([server].into_iter().collect(), None, ring) }
+                { highlights([server].into_iter().collect(), None, self.selected, ring) }
             } else if let Some(scene) = scene {
-                { highlights(scene.servers, prompted.map(|prompted| prompted.target), ring) }
+                { highlights(scene.servers, prompted.map(|prompted| prompted.target), self.selected, ring) }
             }
             if let Some(storage) = self.storage.filter(|_| scene.is_none()) {
                 <p class="first-hint">{ text::disk::reload_hint(storage) }</p>
@@ -77,8 +76,9 @@ impl Annotations {
     }
 }
 
-/// Renders a circle around each server that the text names, or that the reader is to act on.
-fn highlights(named: ServerSet, target: Option<Target>, ring: &Ring) -> Html {
+/// Renders a circle around each server that the text names, or that the reader is to act on. The `selected`
+/// server has a circle already.
+fn highlights(named: ServerSet, target: Option<Target>, selected: Option<ServerId>, ring: &Ring) -> Html {
     let (class, servers) = match target {
         Some(Target::Server(server)) => ("highlight target", [server].into_iter().collect()),
         Some(Target::Group(servers)) => ("highlight target", servers),
@@ -87,12 +87,11 @@ fn highlights(named: ServerSet, target: Option<Target>, ring: &Ring) -> Html {
         }
         Some(Target::Button) | None => ("highlight", named),
     };
-    let gap = if ring.is_compact { HIGHLIGHT_GAP - 2.0 } else { HIGHLIGHT_GAP };
     let circle = |server: ServerId| {
         let centre = ring.servers.get(server.position())?;
         Some(html! {
             <circle {class} data-highlight={server.to_string()} cx={px(centre.x).to_string()} cy={px(centre.y).to_string()}
-                r={px(ring.radius + TIMER_GAP + gap).to_string()} />
+                r={px(ring.highlight_radius()).to_string()} />
         })
     };
     html! {
@@ -100,7 +99,7 @@ fn highlights(named: ServerSet, target: Option<Target>, ring: &Ring) -> Html {
             if let Some(Target::Group(group)) = target {
                 <path class="highlight guide" d={separating_line(group, ring)} />
             }
-            <>{ for servers.iter().filter_map(circle) }</>
+            <>{ for servers.iter().filter(|server| Some(*server) != selected).filter_map(circle) }</>
         </svg>
     }
 }

@@ -17,7 +17,6 @@ use raftglass_text::{self as text, Language};
 use raftglass_view::common::quorum::Quorum;
 use raftglass_view::common::server_names::Names;
 use raftglass_view::common::views::{LogView, RoleView, ServerView};
-use raftglass_view::learn::term_table::TermTable;
 use raftglass_view::stage::logs::cell::{self, Cell, KeyForms};
 use raftglass_view::stage::logs::window::{self, ColumnKeys, Extent, Window};
 use raftglass_view::stage::logs::{indexes, keyboard_navigation};
@@ -28,7 +27,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::{Callback, Component, Context, FocusEvent, Html, NodeRef, Properties, html};
 
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub struct Props {
     pub logs: Rc<[LogView]>,
     /// Whether the marks have a legend. A trace has neither.
@@ -57,7 +56,12 @@ pub struct Props {
     #[prop_or_default]
     pub hides_terms: bool,
     #[prop_or_default]
-    pub term_table: Option<TermTable>,
+    pub hides_commands: bool,
+    /// The number of columns that keep their room even if the logs are shorter.
+    #[prop_or_default]
+    pub min_length: u64,
+    #[prop_or_default]
+    pub fixed: Option<FixedTable>,
     /// The cells to highlight. They may be empty.
     #[prop_or_default]
     pub marked: Rc<[(ServerId, Index)]>,
@@ -70,6 +74,14 @@ pub struct Props {
     #[prop_or_default]
     pub names: Names,
     pub on: Callback<Msg>,
+}
+
+/// The sizes that the log view gives the table, in CSS pixels. It then has only cells, and does not measure itself.
+#[derive(Clone, Copy, PartialEq)]
+pub struct FixedTable {
+    pub extent: Extent,
+    pub row_height: i32,
+    pub cell: Cell,
 }
 
 /// Marks over the logs, whose code is loaded lazily.
@@ -102,7 +114,8 @@ pub struct Logs {
     /// Width of one character of a command, in pixels.
     char_width: f64,
     hides_terms: bool,
-    has_only_terms: bool,
+    hides_commands: bool,
+    fixed_cell: Option<Cell>,
     column_keys: ColumnKeys,
     /// For each row, the indexes of the entries that a crash has dropped.
     dropped: Vec<Range<u64>>,
@@ -141,7 +154,8 @@ impl Component for Logs {
             row_height: MIN_ROW_HEIGHT,
             char_width: cell::LETTER,
             hides_terms: ctx.props().hides_terms,
-            has_only_terms: false,
+            hides_commands: ctx.props().hides_commands,
+            fixed_cell: None,
             column_keys: ColumnKeys::default(),
             dropped: Vec::new(),
             scroll_left: 0.0,
@@ -194,8 +208,8 @@ impl Component for Logs {
 
     fn changed(&mut self, ctx: &Context<Logs>, old: &Props) -> bool {
         self.follows |= ctx.props().at != old.at;
-        if ctx.props().hides_terms != old.hides_terms {
-            self.hides_terms = ctx.props().hides_terms;
+        if ctx.props().hides_terms != old.hides_terms || ctx.props().hides_commands != old.hides_commands {
+            (self.hides_terms, self.hides_commands) = (ctx.props().hides_terms, ctx.props().hides_commands);
             self.set_variable("--band", &format!("{}px", self.cell().band()));
         }
         if ctx.props().logs.len() != old.logs.len() {
@@ -248,7 +262,9 @@ impl Component for Logs {
         let key_forms = KeyForms::of(logs, &window, self.cell());
         html! {
             <><section class="logs" aria-label={text::LOGS}>
-                { headers::view(ctx.props(), has_jump_field.then(|| input::jump_field(ctx.link().callback(LogsMsg::Jump)))) }
+                if self.fixed_cell.is_none() {
+                    { headers::view(ctx.props(), has_jump_field.then(|| input::jump_field(ctx.link().callback(LogsMsg::Jump)))) }
+                }
                 <div class="log-scroller" ref={self.scroller.clone()} onscroll={ctx.link().callback(|_| LogsMsg::Scrolled)} tabindex="0"
                     role="listbox" aria-label={text::LOGS_SCROLL} aria-activedescendant={active}
                     onkeydown={ctx.link().batch_callback(input::on_key)} onblur={on.reform(|_: FocusEvent| Msg::Hover(None))}>
@@ -283,17 +299,33 @@ impl Component for Logs {
 }
 
 impl Logs {
-    /// Recomputes the column width from the newest commands.
+    /// Recomputes the sizes, and the scroll position that follows the entries.
     fn update_layout(&mut self, ctx: &Context<Logs>) {
-        let Props { logs, at, overlay, term_table, .. } = ctx.props();
+        let Props { at, overlay, fixed, .. } = ctx.props();
+        self.fixed_cell = fixed.map(|table| table.cell);
+        match fixed {
+            Some(table) => (self.extent, self.row_height) = (table.extent, table.row_height),
+            None => self.fit_columns(ctx.props()),
+        }
+        let end = self.extent.end();
+        let at = overlay.as_ref().and_then(|overlay| overlay.focus).or(*at);
+        let target = at.filter(|at| at.0 > 0).and_then(|at| self.extent.towards(at.0, end));
+        self.follow_position = target.unwrap_or(end).floor();
+    }
+
+    /// Recomputes the column width from the newest commands.
+    fn fit_columns(&mut self, Props { logs, min_length, .. }: &Props) {
         // As in the figures of the paper.
-        let single_letter_commands = logs.iter().all(|view| {
-            let newest = view.log.get(view.last().index);
-            newest
-                .is_none_or(|entry| matches!(&entry.payload, Payload::Command(command) if command.len() < 2))
-        });
+        let single_letter_commands = self.hides_commands
+            || logs.iter().all(|view| {
+                let newest = view.log.get(view.last().index);
+                newest.is_none_or(
+                    |entry| matches!(&entry.payload, Payload::Command(command) if command.len() < 2),
+                )
+            });
         let cell = Cell { has_only_term: false, ..self.cell() };
         let (term, longest) = term_and_command_width(logs);
+        let longest = if self.hides_commands { 1 } else { longest };
         let min_chars = if single_letter_commands {
             1
         } else if cell.band() == 0 {
@@ -313,19 +345,8 @@ impl Logs {
         }
         let Extent { view, last_index, column } = &mut self.extent;
         *last_index = max_index(logs);
-        let length = term_table.map_or(0, |table| table.length).max(*last_index);
+        let length = (*min_length).max(*last_index);
         *column = window::column(*view, length, (preferred_width, narrow_width), single_letter_commands);
-        let fits_both = cell.band() > 0 || *column >= cell.column_for(1, term);
-        let has_only_terms =
-            single_letter_commands && term_table.is_some_and(|table| !table.names_letters || !fits_both);
-        if has_only_terms != self.has_only_terms {
-            self.has_only_terms = has_only_terms;
-            self.set_variable("--band", &format!("{}px", self.cell().band()));
-        }
-        let end = self.extent.end();
-        let at = overlay.as_ref().and_then(|overlay| overlay.focus).or(*at);
-        let target = at.filter(|at| at.0 > 0).and_then(|at| self.extent.towards(at.0, end));
-        self.follow_position = target.unwrap_or(end).floor();
     }
 
     /// Sets a custom property for the style sheet.
@@ -364,13 +385,13 @@ impl Logs {
 
     fn cell(&self) -> Cell {
         // The space below the cells is for the index markers.
-        Cell {
+        self.fixed_cell.unwrap_or(Cell {
             column: self.extent.column,
             height: self.row_height - (self.row_height / 7).min(8),
             letter: self.char_width,
             has_term: !self.hides_terms,
-            has_only_term: self.has_only_terms && !self.hides_terms,
-        }
+            has_only_term: self.hides_commands,
+        })
     }
 
     fn grid(&self) -> Grid {

@@ -40,6 +40,8 @@ pub struct PaintInput<'a> {
     pub selected: Option<MessageId>,
     /// The messages that a lesson highlights.
     pub marked: &'a [MessageId],
+    /// Whether a message's entry shows its term in place of its command.
+    pub hides_commands: bool,
     /// Whether to update the clock in this frame, and even the slow arcs.
     pub update_clock: bool,
 }

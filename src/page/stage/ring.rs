@@ -58,6 +58,7 @@ impl Part for Stage {
                 view: *view,
                 centre: (px(centre.x), px(centre.y)),
                 radius: px(ring.radius),
+                is_row_head: ring.is_column(),
                 selected: *selected == Some(view.id),
                 names: names.clone(),
                 on: on.clone(),
@@ -71,12 +72,15 @@ impl Part for Stage {
                 onpointerup={on_pointer_end(Gesture::End, on)}
                 onpointercancel={on_pointer_end(Gesture::Cancel, on)}>
                 <div class="ring" role="group" aria-label={text::CLUSTER}>
-                    <svg role="none">
-                        <g class="links">
-                            { overlay.as_ref().map_or_else(|| shapes(&lines_between_servers::links(ring, servers)), |overlay| dyn_part(overlay.links.clone())) }
-                            <g class="following" aria-hidden="true">{ shapes(&lines_between_servers::following(ring, servers)) }</g>
-                        </g>
-                    </svg>
+                    // The log view draws its own lines.
+                    if !ring.is_column() {
+                        <svg role="none">
+                            <g class="links">
+                                { overlay.as_ref().map_or_else(|| shapes(&lines_between_servers::links(ring, servers)), |overlay| dyn_part(overlay.links.clone())) }
+                                <g class="following" aria-hidden="true">{ shapes(&lines_between_servers::following(ring, servers)) }</g>
+                            </g>
+                        </svg>
+                    }
                     { for servers.iter().zip(&ring.servers).map(node) }
                     { quorum.as_ref().map(|quorum| entry_marks(quorum, ring)).unwrap_or_default() }
                 </div>

@@ -16,6 +16,7 @@ pub struct ServerNode {
     pub centre: (i32, i32),
     /// Radius of the server's disc, in pixels.
     pub radius: i32,
+    pub is_row_head: bool,
     /// Whether the server is shown in the inspector.
     pub selected: bool,
     pub names: Names,
@@ -24,8 +25,8 @@ pub struct ServerNode {
 
 impl Part for ServerNode {
     fn view(&self) -> Html {
-        let ServerNode { view, centre: (x, y), radius, selected, names, on } = self;
-        let shape = ServerShape { view, radius: *radius, names };
+        let ServerNode { view, centre: (x, y), radius, is_row_head, selected, names, on } = self;
+        let shape = ServerShape { view, radius: *radius, names, is_row_head: *is_row_head };
         let class = format!("{}{}", shape.class(), if *selected { " selected" } else { "" });
         let (name, status) =
             (text::server_name(view.id, view.role(), view.term, view.commit_index), shape.status());

@@ -69,7 +69,9 @@ impl Service {
         }
         html! {
             <>
-                { part(Picture { view: drawn, ring: ring.clone(), reason }) }
+                if !ring.is_column() {
+                    { part(Picture { view: drawn, ring: ring.clone(), reason }) }
+                }
                 { part(Description { view, summaries: self.summaries.clone() }) }
             </>
         }

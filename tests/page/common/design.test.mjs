@@ -70,6 +70,13 @@ for (const [theme, tokens] of Object.entries(themes)) {
     assert.deepEqual(terms.filter((term) => !isCool(oklch(tokens[term])) || difference(tokens[term], tokens.bad) < 20), []);
   });
 
+  test(`${theme}: pale entries differ from each other and from committed ones, and their text is legible`, () => {
+    const pale = terms.map((term) => tokens[term.replace("term", "pale")]);
+    const closest = (sees) => Math.min(...pale.flatMap((one, number) => pale.slice(0, number).map((other) => difference(sees(parse(one)), sees(parse(other))))));
+    assert.ok(closest(eyes["all cones"]) >= 12.5 && closest(eyes["no green cones"]) >= 6);
+    assert.deepEqual(pale.filter((colour, number) => !(wcagContrast(colour, tokens[terms[number]]) >= 3 && wcagContrast(colour, tokens.ink) >= 4.5)), []);
+  });
+
   test(`${theme}: terms up to four apart differ clearly in normal vision`, () => {
     const pairs = terms.flatMap((term, number) => [1, 2, 3, 4].map((apart) => [term, terms[(number + apart) % terms.length]]));
     assert.deepEqual(pairs.filter(([one, other]) => !(difference(tokens[one], tokens[other]) >= 17)), []);

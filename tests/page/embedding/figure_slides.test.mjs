@@ -47,6 +47,36 @@ async function turnTo(page, key, slide) {
   await soon(() => currentSlide(page), slide);
 }
 
+test("after a jump to a distant slide, its figure fits", async (t) => {
+  const { page, frameOf } = await open(t, "");
+  await page.evaluate(() => globalThis.Reveal.slide(5));
+  await shows(await frameOf("#builtin"), "(a) S1 leads term 2.");
+  const bottom = (selector) => page.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);
+  await soon(async () => (await bottom("#builtin p")) <= (await bottom(".slides")) + 1, true);
+});
+
+test("Escape closes a card, and not the slide", async (t) => {
+  const { page, frameOf } = await open(t, "#/builtin");
+  const frame = await frameOf("#builtin");
+  await shows(frame, "(a) S1 leads term 2.");
+  await frame.locator('[data-server="S2"]').click();
+  await frame.locator(".stage-card").waitFor();
+  await page.keyboard.press("Escape");
+  await soon(() => frame.locator(".stage-card").count(), 0);
+  assert.equal(await page.evaluate(() => globalThis.Reveal.isOverview()), false);
+});
+
+test("Pause stays in sight during an experiment on a slide", async (t) => {
+  const { frameOf } = await open(t, "#/file");
+  const frame = await frameOf("#file");
+  await shows(frame, FIRST_NOTE);
+  await frame.locator('[data-server="S2"]').click();
+  await frame.locator(".stage-card").getByText("Time out").click();
+  await frame.locator(".narrated:not(.scripted)").waitFor();
+  await frame.evaluate(() => document.querySelector(".page").style.setProperty("--overflow", "24px"));
+  assert.ok(await frame.locator(".deck .play").evaluate((button) => button.getBoundingClientRect().bottom <= innerHeight));
+});
+
 test("a figure takes the rest of its slide, and grows with the screen", async (t) => {
   const { page, frameOf } = await open(t, "#/builtin");
   const frame = await frameOf("#builtin");
@@ -136,6 +166,6 @@ test("the PDF export has each figure on its slide's sheet, with its title and li
   assert.equal(sheets.length, count);
   assertPrinted([sheets[1]], { title: "A follower crashes", servers: 3 });
   assertPrinted([sheets[3]], { title: "Seven servers", servers: 7 });
-  assertPrinted([sheets[5]], { title: "Figure 8", servers: 5 });
+  assertPrinted([sheets[5]], { title: "Figure 8", servers: 5, hidesRing: true });
   assert.match(sheets[5], /From the Raft paper/);
 });

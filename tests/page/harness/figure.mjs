@@ -34,17 +34,18 @@ export async function printSheets(page, options) {
 }
 
 /**
- * Asserts that one sheet has the figure's title, its link, and each of its servers in both the ring and the logs.
+ * Asserts that one sheet has the figure's title, its link, and each of its servers in both the ring and the logs, or
+ * once if it `hidesRing`.
  * @param {string[]} sheets
- * @param {{ title: string, servers: number }} figure
+ * @param {{ title: string, servers: number, hidesRing?: boolean }} figure
  */
-export function assertPrinted(sheets, { title, servers }) {
+export function assertPrinted(sheets, { title, servers, hidesRing = false }) {
   const found = sheets.filter((sheet) => sheet.includes(title));
   assert.equal(found.length, 1, `“${title}” is not on exactly one sheet: ${JSON.stringify(sheets)}`);
   const [sheet] = found;
   assert.match(sheet, /127\.0\.0\.1:\d+\//);
   for (let server = 1; server <= servers; server += 1) {
-    assert.ok(sheet.split(`S${server}`).length > 2, `the ring or the logs lack S${server}: ${sheet}`);
+    assert.ok(sheet.split(`S${server}`).length > (hidesRing ? 1 : 2), `the ring or the logs lack S${server}: ${sheet}`);
   }
   assert.ok(!sheet.includes(`S${servers + 1}`), `the picture shows another cluster: ${sheet}`);
 }

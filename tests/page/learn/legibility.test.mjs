@@ -17,7 +17,7 @@ function inspectTable() {
   if (!scroller?.checkVisibility()) return { faults: [] };
   const faults = [];
   const box = (element) => element.getBoundingClientRect();
-  const labels = [...scroller.querySelectorAll(".log-indexes > text")];
+  const labels = [...document.querySelectorAll(scroller.closest(".board") ? ".backdrop .middle" : ".log-indexes > text")];
   for (const [index, label] of labels.entries()) {
     if (index > 0 && box(label).left - box(labels[index - 1]).right < 3) faults.push(`the index ${label.textContent} touches another`);
   }

@@ -52,10 +52,10 @@ async function openDemonstration(page) {
 const USES = {
   "the introduction": ["", writeInIntroduction],
   "free play": [DIVERGED, (page) => page.locator(".narration").waitFor()],
-  "a lesson": ["?lesson=figure-8", (page) => advanceUntil(page.locator(".lesson-card"))],
+  "a lesson": ["?lesson=commit-index", (page) => advanceUntil(page.locator(".lesson-card"))],
   "a challenge": ["?challenge=majority-lost", (page) => advanceUntil(page.locator(".goals"))],
   "a demonstration": ["?practice=elected", openDemonstration],
-  "a figure": ["?lesson=figure-8&embed", (page) => advanceUntil(page.locator(".lesson-card"))],
+  "a figure": ["?lesson=commit-index&embed", (page) => advanceUntil(page.locator(".lesson-card"))],
   "the trace player": [`${LED}&paused`, (page) => dropTrace(page, voteForOldLog()).then(() => page.locator(".player .log-row .entry").first().waitFor())],
 };
 

@@ -2,7 +2,7 @@
 
 use raftglass_embed::{Options, Part, Persist, SCRIPT_END};
 use raftglass_run::share::has_narration;
-use raftglass_script::script::{Detail, Line, Script, Subject};
+use raftglass_script::script::{Concept, Detail, Line, Script, Subject};
 use raftglass_sim::Micros;
 
 #[cfg(test)]
@@ -118,13 +118,16 @@ impl Mode {
             _ => true,
         };
 
+        // The simulator hides nothing.
+        let chooses_picture =
+            (is_custom || origin == Origin::CustomSolution) && !Concept::hidden_in(lines).is_empty();
         let look = if is_built_in
             || is_linked_exercise
             || matches!(origin, Origin::Dropped | Origin::CustomReplay)
             || question_lines(lines).next().is_some()
         {
             Look::Lesson
-        } else if is_figure && is_custom && shows_every_text {
+        } else if is_figure && is_custom && shows_every_text || chooses_picture {
             Look::Steps
         } else if has_prompts {
             Look::Prompts

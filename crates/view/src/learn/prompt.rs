@@ -2,7 +2,7 @@
 
 use crate::stage::actions::{Effect, Group, Subject, on, subject_of};
 use raftglass_raft::{Payload, ServerId, ServerSet};
-use raftglass_script::script::{Line, Step};
+use raftglass_script::script::{Concept, Line, Step};
 use raftglass_sim::{Action, MessageId, World};
 use raftglass_text::command_in_short;
 use raftglass_text::learn::lessons;
@@ -44,8 +44,12 @@ impl PromptedAction {
             Line::Step { step: Step::Elect { server, .. }, .. } => Action::Timeout { server: *server },
             _ => return None,
         };
-        let (target, label) =
-            control(&action, world).unwrap_or_else(|| (Target::Button, lessons::DO_IT.to_string()));
+        let has_ring = !Concept::hidden_in(lines).contains(&Concept::Ring);
+        let (target, label) = match control(&action, world) {
+            // A partition can be drawn only on the ring.
+            Some((target, label)) if has_ring || !matches!(target, Target::Group(_)) => (target, label),
+            _ => (Target::Button, lessons::DO_IT.to_string()),
+        };
         Some(PromptedAction { action, target, label })
     }
 

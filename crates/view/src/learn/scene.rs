@@ -1,11 +1,10 @@
 //! The picture of a lesson's step or of a challenge: the parts that it includes, and those that it highlights.
 
-use super::term_table::TermTable;
 use crate::common::views::{LogView, ServerView};
 use crate::stage::reason::Reason;
 use crate::stage::service::{Clients, Parts, Values};
 use raftglass_raft::{Decision, Index, ServerId, ServerSet};
-use raftglass_script::script::{Challenge, Concept, Condition, Detail, Fact, Line, Step, Subject};
+use raftglass_script::script::{Challenge, Concept, Condition, Detail, Fact, Line, Script, Step, Subject};
 use raftglass_sim::{Action, MessageId, Notification, NotificationKind, Violation, World};
 use std::slice;
 
@@ -18,7 +17,8 @@ pub struct Scene {
     pub has_logs: bool,
     /// Whether any step of a lesson shows the votes. Their column then keeps its place in the other steps.
     pub has_vote_column: bool,
-    pub term_table: Option<TermTable>,
+    /// The length of the longest log that a lesson prepares. Its columns keep their room when it is truncated.
+    pub prepared_length: u64,
     /// The optional parts that are drawn.
     pub details: Vec<Detail>,
     /// The highlighted servers.
@@ -33,7 +33,7 @@ pub struct Scene {
     pub phase: Phase,
     /// Whether the challenge has its own buttons in place of the bar.
     pub is_playable: bool,
-    /// The concepts that a playable figure leaves out.
+    /// The concepts that the script leaves out.
     pub hidden: Vec<Concept>,
     /// The marks that go with a playable figure's sentence.
     pub reason: Option<Reason>,
@@ -103,8 +103,10 @@ impl Scene {
     #[must_use]
     pub fn after(lines: &[Line], line: usize) -> Scene {
         let subjects = subjects(lines, line);
+        let hidden = Concept::hidden_in(lines);
         let is_shown = |detail: &Detail| match detail {
-            Detail::Reason | Detail::Consequences => false,
+            Detail::Reason | Detail::Consequences | Detail::Electable => false,
+            Detail::Votes if hidden.contains(&Concept::Votes) => false,
             _ if has_show(lines) => subjects.contains(&Subject::Detail(*detail)),
             Detail::Conclusions => false,
             Detail::CommitIndex => mentions(lines, ["commitIndex", "lastApplied"]),
@@ -116,8 +118,9 @@ impl Scene {
         let service = Parts { key: only_key(lines), values, clients: Clients::Recent, ..Parts::default() };
         Scene {
             has_logs: needs_disks(lines),
-            has_vote_column: shows_votes(lines),
-            term_table: TermTable::of(lines),
+            has_vote_column: shows_votes(lines) && !hidden.contains(&Concept::Votes),
+            prepared_length: prepared_length(lines),
+            hidden,
             details,
             service,
             ..Scene::default()
@@ -138,6 +141,9 @@ impl Scene {
             match *subject {
                 // It could give away the answer to a later question.
                 Subject::Detail(Detail::Reason) if is_first_text => scene.details.push(Detail::Reason),
+                Subject::Detail(Detail::Electable) if !scene.service.hides_conclusions => {
+                    scene.details.push(Detail::Electable);
+                }
                 Subject::Server(server) => drop(scene.servers.insert(server)),
                 Subject::Entry(Some(server), index) => scene.entries.push((server, index)),
                 Subject::Entry(None, index) => {
@@ -158,7 +164,23 @@ impl Scene {
         if scene.servers.is_empty() && named != world.members() {
             scene.servers = named;
         }
+        // In the log view, a marked cell or a label already points at its row.
+        let has_details =
+            scene.details.iter().any(|detail| matches!(detail, Detail::Electable | Detail::Reason));
+        let has_marks = has_details || !scene.entries.is_empty() || !scene.messages.is_empty();
+        if scene.hides(Concept::Ring) && has_marks {
+            scene.servers = ServerSet::EMPTY;
+        }
         scene
+    }
+
+    /// Returns the picture of a script that has run to its end, which is `world`.
+    #[must_use]
+    pub fn at_end(script: &Script, world: &World) -> Scene {
+        if let Some(challenge) = Challenge::with_optional_goals(script) {
+            return Scene::of_challenge(&challenge, challenge.goals.len());
+        }
+        Scene::at(&script.lines, script.lines.len(), "", world)
     }
 
     /// Returns the CSS classes of the page.
@@ -172,9 +194,6 @@ impl Scene {
         for concept in &self.hidden {
             class.push_str(" without-");
             class.push_str(concept.name());
-        }
-        if self.term_table.is_some_and(|table| !table.names_letters) {
-            class.push_str(" compares-terms");
         }
         if self.has_vote_column {
             class.push_str(" has-vote-column");
@@ -276,6 +295,14 @@ fn only_key(lines: &[Line]) -> Option<String> {
     });
     let first = keys.next()?;
     keys.all(|key| key == first).then(|| first.clone())
+}
+
+fn prepared_length(lines: &[Line]) -> u64 {
+    let lengths = lines.iter().map(|line| match line {
+        Line::Step { step: Step::Holds(_, disk), .. } => disk.log.len() as u64,
+        _ => 0,
+    });
+    lengths.max().unwrap_or_default()
 }
 
 fn has_show(lines: &[Line]) -> bool {

@@ -29,6 +29,7 @@ pub struct MovingMessage {
     pub id: MessageId,
     /// The positions of the sender and the receiver on the ring, from 0.
     pub link: (usize, usize),
+    pub is_reply: bool,
     /// Progress along the link, from 0 to 1.
     pub progress: f64,
     /// Opacity in tenths.
@@ -89,6 +90,7 @@ impl Motion for World {
             let moving = MovingMessage {
                 id: flight.id,
                 link: (message.from.position(), message.to.position()),
+                is_reply: !message.kind().is_request(),
                 progress: moving::share(flight, now),
                 opacity: moving::opacity(flight, now),
                 held: flight.held.is_some(),

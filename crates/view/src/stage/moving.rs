@@ -42,6 +42,13 @@ pub struct Cargo {
     pub command: String,
 }
 
+impl Cargo {
+    /// Labels the entry with its term, for a picture without commands.
+    pub fn hide_command(&mut self) {
+        self.command = self.term.to_string();
+    }
+}
+
 /// Maximum width of a carried entry's command, in characters.
 const CARGO_WIDTH: usize = 5;
 

@@ -10,6 +10,7 @@ use crate::page::panels::dock::sizes::docks_are_beside_stage;
 use crate::page::stage::motion::{PaintInput, Painter};
 use crate::page::stage::narration::Input;
 use raftglass_run::Pace;
+use raftglass_script::script::Concept;
 use raftglass_view::common::views::ServerView;
 use raftglass_view::learn::scene::Phase;
 use raftglass_view::stage::geometry::Ring;
@@ -104,6 +105,10 @@ impl OpenRun {
             notify(context, RunEvent::Changed);
             context.timeline.schedule_work(context.run);
         });
+        // The log view's layout also depends on the task. A width of 0 has not been measured yet.
+        if (self.hides_ring() || self.ring.is_column()) && self.ring.width > 0.0 {
+            self.place_servers(self.ring.width, self.ring.height);
+        }
     }
 
     /// Returns the sentence for screen readers, unless it changes too fast to be read aloud.
@@ -154,6 +159,7 @@ impl OpenRun {
                 ring: &self.ring,
                 selected,
                 marked: scene.map_or(&[], |scene| &scene.messages),
+                hides_commands: scene.is_some_and(|scene| scene.hides(Concept::Commands)),
                 update_clock: !self.playback.playing || self.panels_age_ms == 0.0,
             });
         }
@@ -194,16 +200,32 @@ impl OpenRun {
     /// changed.
     pub(super) fn layout_ring(&mut self, width: f64, height: f64) -> bool {
         self.docks_changed = true;
-        let ring = Ring::round(self.world().members().len(), width, height);
+        let changed = self.place_servers(width, height);
+        // The place of the selection's card depends on the window.
+        if changed && self.panels_open && self.selection != Selection::Nothing {
+            self.refresh_now();
+        }
+        changed
+    }
+
+    /// Places the servers in a ring, or in the column of the log view. Returns `true` if they have moved.
+    fn place_servers(&mut self, width: f64, height: f64) -> bool {
+        let hides_ring = self.hides_ring();
+        let column = match &mut self.tools {
+            Some(tools) if hides_ring => tools.lay_out_board(width, height),
+            _ => None,
+        };
+        let ring = column.unwrap_or_else(|| Ring::round(self.world().members().len(), width, height));
         let changed = *self.ring != ring;
         if changed {
             self.ring = Rc::new(ring);
-            // The place of the selection's card depends on the window.
-            if self.panels_open && self.selection != Selection::Nothing {
-                self.refresh_now();
-            }
         }
         changed
+    }
+
+    /// Returns whether the task asks for the log view. The panels need the ring.
+    pub(super) fn hides_ring(&self) -> bool {
+        !self.panels_open && self.scene().is_some_and(|scene| scene.hides(Concept::Ring))
     }
 }
 

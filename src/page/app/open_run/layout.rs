@@ -14,7 +14,7 @@ use crate::page::panels::dock::tabs::Tabs;
 use crate::page::stage::action_bar::ActionBar;
 use crate::page::stage::controls::Controls;
 use crate::page::stage::last_command::LastCommand;
-use crate::page::stage::logs::Logs;
+use crate::page::stage::logs::{self, Logs};
 use crate::page::stage::narration::Marks;
 use crate::page::stage::ring::Stage;
 use raftglass_embed::{self as embed, Dock, Options, Panel};
@@ -68,7 +68,9 @@ impl OpenRun {
                         { part(self.ring(marks)) }
                         <div class="column">
                             <div class="texts">{ self.texts(shows(embed::Part::Narration)) }</div>
-                            { self.logs(marks) }
+                            if self.shows_logs() && !self.hides_ring() {
+                                <Logs ..self.logs(marks) />
+                            }
                             if shows(embed::Part::Narration) {
                                 <div class="reason-slot">{ marks.map(|marks| marks.words.clone()) }</div>
                             }
@@ -143,7 +145,13 @@ impl OpenRun {
     }
 
     fn ring(&self, marks: Option<&Marks>) -> Stage {
-        let tools = self.tools.as_ref().filter(|_| !self.is_introducing());
+        let has_links = !self.is_introducing() && !self.ring.is_column();
+        let tools = self.tools.as_ref().filter(|_| has_links);
+        let board = if self.ring.is_column() {
+            self.slot(Slot::Board(&self.logs(marks), marks))
+        } else {
+            Html::default()
+        };
         Stage {
             node_ref: self.stage.clone(),
             ring: self.ring.clone(),
@@ -154,7 +162,7 @@ impl OpenRun {
             selected: self.selection.server(),
             quorum: self.quorum().filter(|_| !self.is_introducing()),
             overlay: tools.map(|tools| tools.overlay(&self.ring, self.selection, &self.on)),
-            annotations: self.slot(Slot::OnStage(&self.ring, marks)),
+            annotations: html! { <>{ self.slot(Slot::OnStage(&self.ring, marks)) }{ board }</> },
             names: Names::default(),
             on: self.on.clone(),
         }
@@ -285,6 +293,7 @@ impl OpenRun {
         Quorum::of(&self.snapshot.logs, server, index).map(Rc::new)
     }
 
+    /// Returns `false` if the layout leaves the logs out, or a task has no use for them.
     fn shows_logs(&self) -> bool {
         if self.scene().is_some_and(|scene| scene.hides(Concept::Logs)) {
             return false;
@@ -297,11 +306,7 @@ impl OpenRun {
         scene.has_logs || self.snapshot.logs.iter().any(|log| log.last().index > Index::ZERO)
     }
 
-    /// Renders the logs, unless the layout leaves them out, or a task has no use for them.
-    fn logs(&self, marks: Option<&Marks>) -> Html {
-        if !self.shows_logs() {
-            return Html::default();
-        }
+    fn logs(&self, marks: Option<&Marks>) -> logs::Props {
         let (world, scene) = (self.world(), self.scene());
         // After a reload, a task is played again instead of being read from the disks.
         let survives_reload = self.save_status == Persistence::Saved && !self.is_in_task();
@@ -309,24 +314,27 @@ impl OpenRun {
         let keeps_command = survives_reload && !self.shows_panels() && world.setup().clients.count == 0;
         let is_paused = !self.playback.playing;
         let marks_unsaved = is_paused || scene.is_some() || world.setup().rules.modified();
-        let marked: Rc<[_]> = scene.map(|scene| scene.entries[..].into()).unwrap_or_default();
-        html! {
-            <Logs
-                logs={self.snapshot.logs.clone()}
-                servers={self.snapshot.servers.clone()}
-                at={if keeps_command { command_before_reload(world) } else { None }}
-                selected={self.selection.server()}
-                quorum={self.quorum()}
-                overlay={marks.and_then(|marks| marks.in_logs.clone())}
-                {marked} {marks_unsaved} {survives_reload} {is_paused}
-                has_legend=true
-                has_jump_field={self.shows_panels()}
-                numbers_next_index={scene.is_some_and(|scene| scene.details.contains(&Detail::NextIndex))}
-                hides_terms={scene.is_some_and(|scene| scene.hides(Concept::Terms))}
-                term_table={scene.and_then(|scene| scene.term_table)}
-                language={text::language()}
-                on={self.on.clone()}
-            />
+        logs::Props {
+            logs: self.snapshot.logs.clone(),
+            servers: self.snapshot.servers.clone(),
+            at: if keeps_command { command_before_reload(world) } else { None },
+            selected: self.selection.server(),
+            quorum: self.quorum(),
+            overlay: marks.and_then(|marks| marks.in_logs.clone()),
+            marked: scene.map(|scene| scene.entries[..].into()).unwrap_or_default(),
+            marks_unsaved,
+            survives_reload,
+            is_paused,
+            has_legend: true,
+            has_jump_field: self.shows_panels(),
+            numbers_next_index: scene.is_some_and(|scene| scene.details.contains(&Detail::NextIndex)),
+            hides_terms: scene.is_some_and(|scene| scene.hides(Concept::Terms)),
+            hides_commands: scene.is_some_and(|scene| scene.hides(Concept::Commands)),
+            min_length: scene.map_or(0, |scene| scene.prepared_length),
+            fixed: None,
+            names: Names::default(),
+            language: text::language(),
+            on: self.on.clone(),
         }
     }
 }

@@ -82,6 +82,8 @@ pub enum SvgExportMsg {
     /// Sets the start and end of the exported image, in milliseconds of virtual time.
     Range(u64, u64),
     Save,
+    /// Saves the displayed moment as a still picture.
+    SaveStill,
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -90,7 +90,8 @@ impl LogRow {
         let LogRow { view, window, column_keys, inspected, .. } = self;
         let key = column_keys.key(index.0);
         let entry = view.log.get(index)?;
-        let x = column_x(window, index.0);
+        // A cell that is narrower than its column is centred in it.
+        let x = column_x(window, index.0) + (window.column - cell.column) as i32 / 2;
         let is_doomed = self.doomed.contains(&index.0);
         let state = match view.state(index) {
             _ if view.damaged.contains(&index) => text::stage::disk::DAMAGED,

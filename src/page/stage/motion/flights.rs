@@ -72,7 +72,11 @@ impl Flights {
             let index = match self.sprites.binary_search_by_key(&message.id, |sprite| sprite.id) {
                 Ok(index) => index,
                 Err(index) => {
-                    let Some(sprite) = self.create_sprite(message.id, &label()) else { return };
+                    let mut label = label();
+                    if input.hides_commands {
+                        label.cargo.iter_mut().for_each(Cargo::hide_command);
+                    }
+                    let Some(sprite) = self.create_sprite(message.id, &label) else { return };
                     self.sprites.insert(index, sprite);
                     index
                 }
@@ -163,8 +167,9 @@ impl Sprite {
     ) {
         let exact = message.progress;
         let progress = if reduced_motion { (exact * 3.0).floor().min(2.0) / 3.0 + 1.0 / 6.0 } else { exact };
-        let (from, to) = message.link;
-        let Some(point) = input.ring.on_the_way(from, to, progress) else { return };
+        let Some((point, direction)) = input.ring.message(message.link, message.is_reply, progress) else {
+            return;
+        };
         // If the stage is too small for the ring, clamp the message to the stage's edge.
         let position = (point.x.max(0.0).round() as i64, point.y.max(0.0).round() as i64);
         if replace(&mut self.position, position) != position {
@@ -174,7 +179,7 @@ impl Sprite {
                 set_style(&self.layer, "transform", buffer);
             }
         }
-        self.rotate_arrow(input.ring.direction(from, to));
+        self.rotate_arrow(direction);
         self.fade(message.opacity);
         let element = &self.element;
         toggle_class(element, "selected", &mut self.selected, input.selected == Some(message.id));
@@ -183,10 +188,10 @@ impl Sprite {
     }
 
     /// Points the arrowhead in `direction`, in radians.
-    fn rotate_arrow(&mut self, direction: Option<f64>) {
-        let angle = direction.map(|direction| direction.to_degrees().round() as i32);
-        if replace(&mut self.angle, angle) != angle
-            && let (Some(angle), Some(arrow)) = (angle, self.element.first_element_child())
+    fn rotate_arrow(&mut self, direction: f64) {
+        let angle = direction.to_degrees().round() as i32;
+        if self.angle.replace(angle) != Some(angle)
+            && let Some(arrow) = self.element.first_element_child()
         {
             arrow.set_attribute("transform", &arrow_transform(angle, self.has_cargo)).ok();
         }

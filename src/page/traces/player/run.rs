@@ -96,6 +96,7 @@ impl Run {
             ring: &self.ring,
             selected: None,
             marked: &[],
+            hides_commands: false,
             update_clock: true,
         });
         self.painter = Some(painter);

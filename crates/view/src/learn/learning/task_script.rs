@@ -6,7 +6,7 @@ use crate::learn::script_start::{LoadedChallenge, Task};
 use crate::learn::visit::dropped_file;
 use crate::share::storyboard::is_lesson_or_challenge;
 use raftglass_run::student_result::name_of_file;
-use raftglass_script::script::Script;
+use raftglass_script::script::{Line, Script};
 
 /// A lesson or challenge. Unlike the script that plays, that of a challenge includes its goals and solution.
 pub struct TaskScript {
@@ -22,6 +22,14 @@ impl Learning {
         match &self.task {
             Some(OpenTask::Challenge(challenge)) => Some(&challenge.view.loaded),
             _ => Some(self.player.as_ref()?.solution_of()?),
+        }
+    }
+
+    /// Returns all lines of the open challenge, or else of the script that plays.
+    pub fn lines(&self) -> Option<&[Line]> {
+        match self.loaded_challenge() {
+            Some(loaded) => Some(&loaded.challenge.script.lines),
+            None => Some(self.player.as_ref()?.script_player.lines()),
         }
     }
 

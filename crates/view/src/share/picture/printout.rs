@@ -1,8 +1,9 @@
 //! Chooses the title and the moment with which an embedded figure is printed.
 
-use super::{play, seek, still, still_of_scene};
+use super::{play, seek, still, still_of_scene, still_of_script};
 use crate::common::views;
 use crate::learn::scene::Scene;
+use crate::stage::board::Plan;
 use raftglass_embed::{Options, PRACTICE, RULES, SCRIPT_END, ScriptSource};
 use raftglass_script::script::{Challenge, Script};
 use raftglass_sim::{Micros, Setup, World};
@@ -44,7 +45,10 @@ pub fn printout(query: &str, file: Option<&[u8]>) -> Result<Printout, PrintError
     let at = options.at.filter(|at| *at != SCRIPT_END);
     match &options.script {
         _ if options.write => Ok(Printout::default()),
-        None => Ok(draw(plain_cluster(&options), None)),
+        None => {
+            let svg = plain_cluster(&options).map(|world| still(&world, None).svg);
+            Ok(Printout { svg, ..Printout::default() })
+        }
         Some(ScriptSource::Text(source)) => {
             draw_script(source.as_bytes(), at, None).ok_or(PrintError::Invalid)
         }
@@ -71,8 +75,12 @@ fn draw_script(source: &[u8], at: Option<Micros>, title: Option<&str>) -> Option
     let world = play(start.as_ref().unwrap_or(&script), at, MAX_EVENTS).ok()?;
     let world = seek(world, at, MAX_EVENTS);
     let title = title.or(script.title());
-    let Some(figure) = challenge.filter(Challenge::is_playable) else { return Some(draw(world, title)) };
-    let svg = world.map(|world| still_of_scene(&world, &Scene::of_challenge(&figure, 0)).svg);
+    let svg = world.map(|world| match &challenge {
+        Some(challenge) if challenge.is_playable() || !challenge.hidden.is_empty() => {
+            still_of_scene(&world, &Scene::of_challenge(challenge, 0), Plan::of(&script.lines)).svg
+        }
+        _ => still_of_script(&world, &script, at.is_none(), title.map(str::to_owned)).svg,
+    });
     Some(Printout { title: title.unwrap_or_default().to_owned(), svg })
 }
 
@@ -86,9 +94,4 @@ fn plain_cluster(options: &Options) -> Option<World> {
         })
     });
     seek(world, at, MAX_EVENTS)
-}
-
-fn draw(world: Option<World>, title: Option<&str>) -> Printout {
-    let title = title.map(str::to_owned);
-    Printout { svg: world.map(|world| still(&world, title.clone()).svg), title: title.unwrap_or_default() }
 }

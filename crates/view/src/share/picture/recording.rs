@@ -41,6 +41,7 @@ pub struct Flight {
     pub glyph: Glyph,
     /// The zero-based indexes of sender and receiver among the servers.
     pub ends: (usize, usize),
+    pub is_reply: bool,
     /// Label such as `+2` for the entries that the message carries besides its last one.
     pub weight: Option<String>,
     /// The entries that the message carries, which are drawn instead of its icon.
@@ -91,6 +92,7 @@ impl Flight {
         Flight {
             glyph: Glyph::in_cluster(&flight.message, world),
             ends: (flight.message.from.position(), flight.message.to.position()),
+            is_reply: !flight.message.kind().is_request(),
             weight: moving::weight(&flight.message),
             cargo: moving::cargo(&flight.message),
             first: frame,

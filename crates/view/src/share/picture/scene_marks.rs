@@ -101,6 +101,27 @@ pub fn in_log(scene: &Scene, log: &LogView, row: &Row) -> Vec<Shape> {
     highlights.chain(markers).collect()
 }
 
+/// Returns the signs that a log has entries out of view: an ellipsis at each cropped end, and the last index of a log
+/// that ends before the first column.
+pub fn cropped(log: &LogView, row: &Row) -> Vec<Shape> {
+    let ((left, top), last) = (row.at, log.last().index);
+    let baseline = top + row.height / 2 + 4;
+    let ellipsis = |x| Shape::words("cropped", x, baseline, "…".to_owned());
+    let mut shapes = Vec::new();
+    if last > Index::ZERO && *row.indexes.start() > 1 {
+        let is_in_view = last.0 >= *row.indexes.start();
+        shapes.push(if is_in_view {
+            ellipsis(left - 10)
+        } else {
+            Shape::words("cited", left, baseline, text::stage::log_ends_at(last))
+        });
+    }
+    if last.0 > *row.indexes.end() {
+        shapes.push(ellipsis(left + row.indexes.clone().count() as i32 * row.column - GAP + 1));
+    }
+    shapes
+}
+
 /// Returns the legend of the markers, a title at `(x, y)` with two columns beside it.
 pub fn legend(scene: &Scene, (x, y): (i32, i32)) -> Vec<Shape> {
     let items = (0..).zip(markers(scene)).flat_map(|(number, marker)| {

@@ -3,23 +3,24 @@
 use super::disks::{self, HEADING_HEIGHT, NAMES_WIDTH};
 use super::recording::{Flight, Frame, failure};
 use super::svg::{self, HEADER_HEIGHT, LINE_HEIGHT, SIDE_MARGIN};
-use super::{Picture, attributes, message, scene_marks};
+use super::{Picture, attributes, board, message, scene_marks};
 use crate::common::server_names::Names;
 use crate::common::shape::{Shape, one_decimal};
 use crate::learn::scene::Scene;
+use crate::stage::board::Plan;
 use crate::stage::geometry::Ring;
 use crate::stage::logs::cell::{self, Cell};
 use crate::stage::logs::indexes;
 use crate::stage::logs::window::{COLUMN, Window};
-use crate::stage::moving::WHOLE;
+use crate::stage::moving::{Cargo, WHOLE};
 use crate::stage::narration::Story;
 use crate::stage::outlines::arc;
 use crate::stage::reason::Reason;
 use crate::stage::server_shape::ServerShape;
 use crate::stage::service::{LostWrite, ServiceView};
 use raftglass_raft::{Index, ServerSet};
-use raftglass_script::script::{Concept, Detail};
-use raftglass_sim::World;
+use raftglass_script::script::{Concept, Detail, Script};
+use raftglass_sim::{InFlight, World};
 use raftglass_text::share::picture as text;
 use std::fmt::Write as _;
 
@@ -61,7 +62,7 @@ pub fn still(world: &World, title: Option<String>) -> Picture {
     let height = top + cluster.height + 16;
 
     let title = title.unwrap_or_else(|| text::still_title(frame.servers.len(), world.now()));
-    let description = [vec![sentence.sentence.clone()], frame.service.description()].concat().join(" ");
+    let description = [vec![sentence.sentence.clone()], cluster.description].concat().join(" ");
     let markup = format!(
         "{}{}<path class=\"row-line\" d=\"M1 {top}.5H{}\"/><g class=\"told\">{}</g>\
          <g transform=\"translate(0 {})\">{}</g></svg>\n",
@@ -72,12 +73,12 @@ pub fn still(world: &World, title: Option<String>) -> Picture {
         top + 8,
         cluster.markup,
     );
-    finish(&markup, title)
+    finish(&markup, "", title)
 }
 
 /// Renders a step of a lesson like [`still`], with the parts and highlights of `scene`. It has no sentence and
-/// no reason of its own, which could give away an answer.
-pub fn still_of_scene(world: &World, scene: &Scene) -> Picture {
+/// no reason of its own, which could give away an answer. With a `plan`, it is the log view.
+pub fn still_of_scene(world: &World, scene: &Scene, plan: Option<Plan>) -> Picture {
     let mut frame =
         Frame { service: ServiceView::of(world, scene.service.clone()), ..Frame::new(world, None) };
     frame.servers.iter_mut().for_each(|view| *view = scene.server(view));
@@ -89,24 +90,42 @@ pub fn still_of_scene(world: &World, scene: &Scene) -> Picture {
     }
     let story = scene.details.contains(&Detail::Reason).then(|| Story::of_moment(world)).flatten();
     let reason = story.and_then(|story| story.current_reason(world));
-    let Drawn { markup, width, height } = Drawn::cluster(world, &frame, reason.as_ref(), scene);
-    let title = text::still_title(frame.servers.len(), world.now());
-    let header = svg::header(width, height, &title, &frame.service.description().join(" "));
+    let Drawn { markup, style, description, width, height } = match plan {
+        Some(plan) => board::draw(world, &frame, reason.as_ref(), scene, plan),
+        None => Drawn::cluster(world, &frame, reason.as_ref(), scene),
+    };
+    let title = scene.title.clone().unwrap_or_else(|| text::still_title(frame.servers.len(), world.now()));
+    let header = svg::header(width, height, &title, &description.join(" "));
     let markup =
         if scene.hidden.is_empty() { markup } else { format!("<g class=\"{}\">{markup}</g>", scene.class()) };
-    finish(&format!("{header}{markup}</svg>\n"), title)
+    finish(&format!("{header}{markup}</svg>\n"), &style, title)
 }
 
-fn finish(markup: &str, title: String) -> Picture {
-    Picture { svg: attributes::apply(&[svg::STYLE, STYLE].concat(), markup), title, millis: 0 }
+/// Renders a moment of a script's run like [`still`], but without the concepts that the script hides. If the run
+/// `has_ended`, the script's last `show` line applies.
+#[must_use]
+pub fn still_of_script(world: &World, script: &Script, has_ended: bool, title: Option<String>) -> Picture {
+    if Concept::hidden_in(&script.lines).is_empty() {
+        return still(world, title);
+    }
+    let scene = if has_ended { Scene::at_end(script, world) } else { Scene::after(&script.lines, 0) };
+    still_of_scene(world, &Scene { title, ..scene }, Plan::of(&script.lines))
+}
+
+fn finish(markup: &str, own_style: &str, title: String) -> Picture {
+    Picture { svg: attributes::apply(&[svg::STYLE, STYLE, own_style].concat(), markup), title, millis: 0 }
 }
 
 /// Markup with its size.
 #[derive(Default)]
-struct Drawn {
-    markup: String,
-    width: i32,
-    height: i32,
+pub(super) struct Drawn {
+    pub markup: String,
+    /// The CSS rules that depend on the layout.
+    pub style: String,
+    /// The sentences for screen readers.
+    pub description: Vec<String>,
+    pub width: i32,
+    pub height: i32,
 }
 
 impl Drawn {
@@ -128,9 +147,6 @@ impl Drawn {
         };
         let height = height.max(HEADING_HEIGHT + logs.height + 8);
         let logs_left = ring_width + SIDE_MARGIN;
-        let flights = world.in_flight().take(MAX_MESSAGES).filter_map(|flight| {
-            message(&ring, &Flight::new(flight, 0, world), scene.messages.contains(&flight.id))
-        });
         let [behind, in_front] =
             svg::service(&ring, frame, !scene.service.hides_conclusions).map(|parts| parts.concat());
         let marks =
@@ -138,24 +154,31 @@ impl Drawn {
         let markup = format!(
             "{behind}{}{}{}{marks}{in_front}<g transform=\"translate({logs_left} {})\">{}</g>",
             markup(&svg::lines(&ring, frame)),
-            flights.collect::<String>(),
+            messages(world, &ring, scene),
             servers(&ring, frame, scene.servers),
             (height + HEADING_HEIGHT - logs.height) / 2,
             logs.markup,
         );
-        Drawn { markup, width: logs_left + logs.width + SIDE_MARGIN, height }
+        let (width, description) = (logs_left + logs.width + SIDE_MARGIN, frame.service.description());
+        Drawn { markup, description, width, height, ..Drawn::default() }
     }
 }
 
-fn markup(shapes: &[Shape]) -> String {
+pub(super) fn markup(shapes: &[Shape]) -> String {
     shapes.iter().map(Shape::to_string).collect()
 }
 
-fn servers(ring: &Ring, frame: &Frame, highlighted: ServerSet) -> String {
+pub(super) fn servers(ring: &Ring, frame: &Frame, highlighted: ServerSet) -> String {
     let (names, mut svg) = (Names::default(), String::new());
     for ((view, timer), at) in frame.servers.iter().zip(&frame.timers).zip(&ring.servers) {
-        let shape = ServerShape { view, radius: ring.radius.round() as i32, names: &names };
-        let highlight = highlighted.contains(view.id).then(|| Shape::circle("highlight", shape.ring() + 5));
+        let shape = ServerShape {
+            view,
+            radius: ring.radius.round() as i32,
+            names: &names,
+            is_row_head: ring.is_column(),
+        };
+        let highlight =
+            highlighted.contains(view.id).then(|| Shape::circle("highlight", ring.highlight_radius() as i32));
         let shapes = [
             Vec::from_iter(highlight),
             shape.disc(),
@@ -170,11 +193,22 @@ fn servers(ring: &Ring, frame: &Frame, highlighted: ServerSet) -> String {
     svg
 }
 
+/// Renders the messages in flight. Those that `scene` shows are highlighted, unless they have a label.
+pub(super) fn messages(world: &World, ring: &Ring, scene: &Scene) -> String {
+    let draw = |in_flight: &InFlight| {
+        let mut flight = Flight::new(in_flight, 0, world);
+        if scene.hides(Concept::Commands) {
+            flight.cargo.iter_mut().for_each(Cargo::hide_command);
+        }
+        message(ring, &flight, scene.messages.contains(&in_flight.id) && !ring.is_column())
+    };
+    world.in_flight().take(MAX_MESSAGES).filter_map(draw).collect()
+}
+
 fn message(ring: &Ring, flight: &Flight, is_highlighted: bool) -> Option<String> {
-    let (from, to) = flight.ends;
     let (progress, opacity) = *flight.steps.first()?;
-    let at = ring.on_the_way(from, to, progress)?;
-    let mut drawing = message::markup(flight, ring.direction(from, to)?.to_degrees().round() as i32);
+    let (at, direction) = ring.message(flight.ends, flight.is_reply, progress)?;
+    let mut drawing = message::markup(flight, direction.to_degrees().round() as i32);
     if is_highlighted {
         let radius = if flight.cargo.is_some() { 40 } else { 28 };
         drawing.insert_str(0, &Shape::circle("highlight", radius).to_string());
@@ -187,7 +221,11 @@ fn message(ring: &Ring, flight: &Flight, is_highlighted: bool) -> Option<String>
 /// marks.
 fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
     let logs = &frame.logs;
-    let size = Cell { has_term: !scene.hides(Concept::Terms), ..CELL };
+    let size = Cell {
+        has_term: !scene.hides(Concept::Terms),
+        has_only_term: scene.hides(Concept::Commands),
+        ..CELL
+    };
     let last = logs
         .iter()
         .map(|log| log.last().index.0)
@@ -208,6 +246,7 @@ fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
     // As on the stage, a column is too narrow for "term 1" only if that shows more entries.
     let roomy = (MAX_LOGS_WIDTH as u64 / last.max(1)).min(COLUMN as u64) as i32;
     let column = entries
+        .filter(|_| !size.has_only_term)
         .map(|entry| size.column_for(cell::letters(&entry.payload).min(MAX_LETTERS), entry.term) as i32)
         .fold(MIN_COLUMN.max(index_width).max(roomy), i32::max);
     // nextIndex and the marks of a reason may be beyond the last entry.
@@ -240,6 +279,7 @@ fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
         let indexes = first..=first + columns as u64 - 1;
         let row = scene_marks::Row { at: (NAMES_WIDTH, y + band), indexes, column, height: cell_height };
         svg += &markup(&scene_marks::in_log(scene, log, &row));
+        svg += &markup(&scene_marks::cropped(log, &row));
     }
     let words = reason.map(|reason| reason.words(logs.iter().map(|log| log.id).collect()));
     if let Some(words) = words.or_else(|| frame.lost_writes.last().map(LostWrite::words)) {
@@ -252,5 +292,5 @@ fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
     }
     let legend = markup(&scene_marks::legend(scene, (0, height + 22)));
     height += if legend.is_empty() { 4 } else { 56 };
-    Drawn { markup: svg + &legend, width: NAMES_WIDTH + width, height }
+    Drawn { markup: svg + &legend, width: NAMES_WIDTH + width, height, ..Drawn::default() }
 }

@@ -78,3 +78,22 @@ fn figures_without_a_picture() {
         assert_eq!(printout(query, None), Err(PrintError::Invalid), "{query}");
     }
 }
+
+#[test]
+fn a_cropped_table_says_where_a_short_log_ends() {
+    let long = " 1:\"set key 12345\"".repeat(9);
+    let svg = svg(&format!("script=disk S1 holds log{long}%0Adisk S2 holds log 1:a 1:b"));
+    assert!(
+        svg.contains(">…<") && svg.contains(&raftglass_text::stage::log_ends_at(raftglass_raft::Index(2))),
+        "{svg}"
+    );
+}
+
+#[test]
+fn a_lesson_without_the_ring_prints_its_last_step_as_the_log_view() {
+    let svg = svg("script=hide ring%0Adisk S1 holds log 1 4%0Ashow electable%0A> Look.");
+    assert!(
+        svg.contains(">possible votes<") && svg.contains(">5 of 5<") && !svg.contains("In memory"),
+        "{svg}"
+    );
+}

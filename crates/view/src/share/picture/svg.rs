@@ -202,7 +202,7 @@ impl SvgWriter<'_> {
             let layer = |writer: &mut SvgWriter, pieces: &dyn Fn(&ServerShape) -> Vec<String>| {
                 writer.layer(|frame, show| {
                     let Some(view) = frame.servers.get(server) else { return };
-                    let shape = ServerShape { view, radius, names: &names };
+                    let shape = ServerShape { view, radius, names: &names, is_row_head: false };
                     pieces(&shape).into_iter().for_each(|piece| show(&shape.class(), piece));
                 })
             };

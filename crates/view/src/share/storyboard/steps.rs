@@ -3,6 +3,7 @@
 use super::MAX_STEPS;
 use crate::learn::scene::Scene;
 use crate::share::picture::still_of_scene;
+use crate::stage::board::Plan;
 use raftglass_script::script::{Line, PlayerState, Script, ScriptPlayer};
 use std::ops::Range;
 
@@ -28,6 +29,7 @@ pub fn count_without_prompts(script: &Script) -> usize {
 pub fn of(script: &Script, end: usize) -> Option<Vec<Step>> {
     let mut steps: Vec<Step> = Vec::new();
     let Ok(mut world) = script.world() else { return Some(steps) };
+    let plan = Plan::of(&script.lines);
     let mut player = ScriptPlayer::new(script);
     while !player.is_over() && player.line() < end {
         player.resume();
@@ -51,7 +53,7 @@ pub fn of(script: &Script, end: usize) -> Option<Vec<Step>> {
         }
         let text = prompt.clone().unwrap_or_else(|| text(script, lines.clone()));
         let scene = Scene::at(&script.lines, lines.start, &text, &world);
-        steps.push(Step { number, lines, prompt, svg: still_of_scene(&world, &scene).svg });
+        steps.push(Step { number, lines, prompt, svg: still_of_scene(&world, &scene, plan).svg });
     }
     Some(steps)
 }

@@ -276,7 +276,6 @@ fn draw(before: Option<Term>, entry: &Entry, conflicts: bool, cell: Cell, keys: 
     let mut shapes = vec![Shape::Cell { width: width - 1, height }];
     let head = cell.head(entry, is_first || conflicts);
     if cell.has_only_term {
-        shapes.push(Shape::path("term-band", format!("M2 1H{}V{height}H2Z", width - 1)));
         shapes.push(Shape::words(
             "entry-term alone",
             width / 2,
@@ -310,7 +309,9 @@ fn draw(before: Option<Term>, entry: &Entry, conflicts: bool, cell: Cell, keys: 
         shapes.push(Shape::words(class, (head + width) / 2, baseline(height / 2), command));
     }
     if conflicts {
-        shapes.push(Shape::path("conflict-mark", format!("M3 {height}H{}", width - 3)));
+        // A lone term leaves room for the line inside its box.
+        let (margin, y) = if cell.has_only_term { (width / 5, height * 6 / 7) } else { (3, height) };
+        shapes.push(Shape::path("conflict-mark", format!("M{margin} {y}H{}", width - margin)));
     }
     shapes
 }

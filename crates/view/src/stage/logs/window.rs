@@ -114,6 +114,10 @@ impl Extent {
     /// Returns the maximum horizontal offset of the columns, in pixels. It is a multiple of the column width,
     /// so that the first column is not clipped.
     fn max_offset(&self) -> f64 {
+        // The room for nextIndex is not worth hiding the first entry.
+        if self.last_index as f64 * self.column < self.view {
+            return 0.0;
+        }
         let entries = (self.view / self.column - next_column_fraction(self.view)).floor().max(1.0);
         (self.last_index as f64 - entries).max(0.0) * self.column
     }
@@ -169,6 +173,11 @@ mod tests {
         let extent = extent(600.0, 4);
         assert_eq!(extent.end(), 0.0);
         assert_eq!(extent.window(0.0), Window { first: 1, columns: 12, cut: 0.0, column: COLUMN });
+    }
+
+    #[test]
+    fn the_first_entry_stays_while_all_entries_fit() {
+        assert_eq!(Extent { view: 277.0, last_index: 5, column: 50.0 }.end(), 0.0);
     }
 
     #[test]

@@ -2,10 +2,10 @@
 
 use super::Story;
 use super::statement::MAX_COMMAND;
+use crate::stage::logs::entry_name;
 use raftglass_raft::{Decision, Raft, ServerId};
 use raftglass_sim::facts::{self, Availability, leaders, running};
 use raftglass_sim::{NotificationKind, World};
-use raftglass_text::command_in_short;
 use raftglass_text::stage::statement::Statement;
 
 /// Returns the consequence of a story's event for a leader that is cut off from the majority.
@@ -79,7 +79,7 @@ pub(crate) fn why_stuck(world: &World) -> Option<Statement> {
         return Some(Statement::Unavailable { obstacle: Some(obstacle) });
     }
     if let Some((leader, index)) = facts::inherited_entry(world) {
-        let command = command_in_short(&world.server(leader)?.log().get(index)?.payload, MAX_COMMAND);
+        let command = entry_name(&world.server(leader)?.log().get(index)?.payload, index, MAX_COMMAND);
         return Some(Statement::AwaitsWrite { leader, command });
     }
     // Its heartbeats keep a majority from electing another leader.

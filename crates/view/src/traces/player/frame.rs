@@ -74,6 +74,7 @@ impl Motion for Frame<'_> {
             let message = MovingMessage {
                 id: MessageId(index as u64),
                 link: (from, to),
+                is_reply: flight.is_reply,
                 progress,
                 opacity,
                 held: false,

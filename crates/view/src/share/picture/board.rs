@@ -1,0 +1,70 @@
+//! Draws the log view as a still picture.
+
+use super::recording::Frame;
+use super::still::{self, Drawn, markup};
+use super::{disks, svg};
+use crate::common::shape::Shape;
+use crate::learn::scene::Scene;
+use crate::stage::board::{Board, Layout, Plan, Table};
+use crate::stage::logs::cell::KeyForms;
+use crate::stage::logs::window::Window;
+use crate::stage::reason::Reason;
+use raftglass_raft::Index;
+use raftglass_sim::World;
+use std::fmt::Write as _;
+
+/// The size into which the table is fitted, and the picture's border around it, in CSS pixels.
+const MAX_SIZE: (i32, i32) = (1040, 520);
+const BORDER: i32 = 12;
+
+pub fn draw(world: &World, frame: &Frame, reason: Option<&Reason>, scene: &Scene, mut plan: Plan) -> Drawn {
+    plan.make_room_for_messages(world);
+    let layout = Layout::new(plan, MAX_SIZE.0, MAX_SIZE.1);
+    let layout = layout.moved(BORDER - layout.left, BORDER - layout.upper_edge());
+    let (width, mut height) = (layout.width() + 2 * BORDER, layout.height() + 2 * BORDER);
+    let ring = layout.ring(width.into(), height.into());
+
+    let (board, logs) = (Board::new(world, scene), &frame.logs);
+    let newest = board.used_columns(logs).saturating_sub(layout.columns) + 1;
+    let first =
+        reason.and_then(Reason::focus).or(board.focus()).map_or(newest, |index| index.0.clamp(1, newest));
+    let window = Window { first, columns: layout.columns, cut: 0.0, column: layout.column.into() };
+    let table = Table { layout: &layout, window, servers: &frame.servers, logs };
+
+    let mut svg = Shape::path("backdrop", format!("M0 0H{width}V{height}H0Z")).to_string();
+    svg += &markup(&board.shapes(table, reason));
+    svg += &cells(table);
+    svg += &still::servers(&ring, frame, scene.servers);
+    svg += &still::messages(world, &ring, scene);
+    if let Some(reason) = reason {
+        let ((x, y), marks) = (layout.origin(), reason.log_marks(&layout.grid(window), logs).shapes);
+        let inset = BORDER + disks::PADDING;
+        let (words, words_height) = disks::reason(&reason.words(world.members()), width - 2 * inset, height);
+        let _ = write!(svg, "<g transform=\"translate({x} {y})\">{}</g>", markup(&marks));
+        let _ = write!(svg, "<g transform=\"translate({inset} 0)\">{words}</g>");
+        height += words_height + BORDER;
+    }
+    let markup = format!("<g class=\"board\">{svg}</g>");
+    Drawn { markup, style: font_sizes(&layout), description: board.description(), width, height }
+}
+
+fn cells(Table { layout, window, logs, .. }: Table) -> String {
+    let (cell, mut svg) = (layout.cell(), String::new());
+    let keys = KeyForms::of(logs, &window, cell);
+    for (number, index) in (0..).zip(window.first..window.first + window.columns) {
+        let x = f64::from(layout.cells + number * layout.column);
+        let rows = (0..).map(|row| layout.top + row * layout.row).zip(logs);
+        svg::log_column(Index(index), number == 0, x, cell, &keys, rows, &mut |class, part| {
+            let _ = write!(svg, "<g class=\"{class}\">{part}</g>");
+        });
+    }
+    svg
+}
+
+fn font_sizes(layout: &Layout) -> String {
+    let (label, entry, name) = (layout.label, layout.entry_font, layout.name_font());
+    let [large, small, band] = [label * 115 / 100, label * 85 / 100, entry * 8 / 10].map(|size| size.max(12));
+    format!(
+        ".board{{--label:{label}px;--large:{large}px;--small:{small}px;--entry:{entry}px;--band:{band}px;--name:{name}px}}\n"
+    )
+}

@@ -1,0 +1,299 @@
+//! The positions and sizes of the log view. Lengths are in CSS pixels.
+
+use super::Plan;
+use crate::stage::geometry::{Gutter, Point, Ring};
+use crate::stage::lines_between_servers::px;
+use crate::stage::logs::cell::{Cell, GAP};
+use crate::stage::logs::window::{Extent, Window};
+use crate::stage::reason::Grid;
+use raftglass_raft::{ServerId, Term};
+
+/// The width below which a row's words move under its cells.
+const MIN_WIDE_STAGE: i32 = 600;
+
+/// The limits of a wide or a narrow layout. A size is the width of a column of terms.
+struct Limits {
+    max_size: i32,
+    /// The size below which long logs are cropped instead.
+    min_uncropped_size: i32,
+    /// The room beside the table, on both sides together.
+    padding: i32,
+}
+
+const WIDE: Limits = Limits { max_size: 96, min_uncropped_size: 36, padding: 48 };
+const NARROW: Limits = Limits { max_size: 56, min_uncropped_size: 20, padding: 12 };
+
+/// More columns than any screen shows. The limit keeps their width within an `i32`.
+const MAX_COLUMNS: u64 = 1_000;
+
+/// The size below which a low stage cuts off the last rows, so that the others stay legible.
+const MIN_SIZE: i32 = 20;
+
+/// The height of a line under a narrow row.
+const NARROW_LINE: i32 = 16;
+/// The room below the last row for the signs of a reason.
+const SIGNS_HEIGHT: i32 = 14;
+
+/// The geometry of the log view. It depends on the stage's size and on the whole script, but not on the step.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Layout {
+    pub(super) plan: Plan,
+    /// Whether a row's words are under its cells, as on a phone.
+    pub(super) is_narrow: bool,
+    /// The font size of labels.
+    pub label: i32,
+    /// The font size in the cells.
+    pub entry_font: i32,
+    /// The radius of a server's disc.
+    pub radius: i32,
+    /// The left edge of the gutter.
+    pub left: i32,
+    /// The x of the servers' centres.
+    pub(super) head: i32,
+    /// The left edge of the first cell.
+    pub cells: i32,
+    /// The upper edge of the first cell.
+    pub top: i32,
+    /// The number of columns in view.
+    pub columns: u64,
+    /// The distances from one column to the next, and from one row to the next.
+    pub column: i32,
+    pub row: i32,
+    /// The gap between two columns.
+    pub(super) gap: i32,
+    pub(super) cell_height: i32,
+}
+
+impl Layout {
+    /// Returns the largest layout that fits into a stage, centred in it.
+    #[must_use]
+    pub fn new(plan: Plan, width: i32, height: i32) -> Layout {
+        let is_narrow = width < MIN_WIDE_STAGE;
+        let limits = if is_narrow { NARROW } else { WIDE };
+        let room = width - limits.padding;
+        let with_size =
+            |size| if is_narrow { Layout::narrow(plan, size, height) } else { Layout::wide(plan, size) };
+        let fits = |size: &i32| {
+            let layout = with_size(*size);
+            let fits_height = is_narrow || layout.height() + 12 <= height;
+            fits_height && (layout.width() <= room || *size <= limits.min_uncropped_size)
+        };
+        let mut layout = with_size((MIN_SIZE..=limits.max_size).rev().find(fits).unwrap_or(MIN_SIZE));
+
+        let excess = (layout.width() - room).max(0).unsigned_abs().div_ceil(layout.column.unsigned_abs());
+        layout.columns = layout.columns.saturating_sub(excess.into()).max(1);
+        layout.moved((width - layout.width()).max(0) / 2, (height - layout.height()).max(0) / 2)
+    }
+
+    /// Lays out rows with words on both sides, for cells and gaps of `size` together.
+    fn wide(plan: Plan, size: i32) -> Layout {
+        let share = |percent: i32| (size * percent + 50) / 100;
+        let (label, gap) = (share(26).clamp(14, 22), share(11).clamp(GAP, 10));
+        let radius = share(42).clamp(17, 36).min(size / 2 - 1);
+        let gutter = if plan.has_gutter { share(125).clamp(72, 112) } else { share(50).min(32) };
+        // The room for "disconnected", for "candidate" or for "crashed", in ems.
+        let words = match plan {
+            Plan { has_cut_off: true, .. } => 8.6,
+            Plan { has_gutter: true, .. } => 7.2,
+            _ => 5.8,
+        };
+        let layout = Layout {
+            plan,
+            is_narrow: false,
+            label,
+            entry_font: if plan.letters.is_some() { share(28).clamp(12, 24) } else { share(41).max(15) },
+            radius,
+            left: 0,
+            head: gutter + radius,
+            cells: gutter + 2 * radius + px(f64::from(label) * words),
+            top: 2 * label,
+            columns: plan.columns.min(MAX_COLUMNS),
+            column: size,
+            row: size + 2 + if plan.has_lane { label * 11 / 10 } else { 0 },
+            gap,
+            cell_height: size - gap,
+        };
+        layout.widened_for_commands()
+    }
+
+    /// Lays out rows with words under them. The rows share the stage's `height`, whatever the `size` of a column.
+    fn narrow(plan: Plan, size: i32, height: i32) -> Layout {
+        let (top, lines) = (24, NARROW_LINE * (1 + i32::from(plan.has_lane)) + 2);
+        let room = (height - top - plan.signs_height()) / plan.rows;
+        let cell_height = (room - lines).min((size - GAP).max(32)).max(MIN_SIZE);
+        let (gutter, radius) = (if plan.has_gutter { 56 } else { 0 }, 16);
+        let layout = Layout {
+            plan,
+            is_narrow: true,
+            label: 12,
+            entry_font: if plan.letters.is_some() { 12 } else { (cell_height.min(size) * 46 / 100).max(15) },
+            radius,
+            left: 0,
+            head: gutter + radius,
+            cells: gutter + 2 * radius + 8,
+            top,
+            columns: plan.columns.min(MAX_COLUMNS),
+            column: size,
+            row: room.clamp(cell_height + lines, cell_height + lines + 10),
+            gap: GAP,
+            cell_height,
+        };
+        layout.widened_for_commands()
+    }
+
+    fn widened_for_commands(self) -> Layout {
+        let Some(letters) = self.plan.letters else { return self };
+        let needed = px(self.cell().column_for(letters, Term(1))) + self.gap;
+        Layout { column: self.column.max(needed), ..self }
+    }
+
+    /// Returns the same layout at an offset.
+    #[must_use]
+    pub fn moved(self, x: i32, y: i32) -> Layout {
+        Layout { left: self.left + x, head: self.head + x, cells: self.cells + x, top: self.top + y, ..self }
+    }
+
+    /// Returns the width from the gutter to the end of the margin.
+    #[must_use]
+    pub fn width(&self) -> i32 {
+        let margin = if self.is_narrow { 0 } else { self.ems(self.plan.margin) };
+        self.table_end() + margin - self.left
+    }
+
+    /// Returns the height from the indexes to the end of the last row.
+    #[must_use]
+    pub fn height(&self) -> i32 {
+        2 * self.label + self.plan.rows * self.row + self.plan.signs_height()
+    }
+
+    /// Returns the upper edge of the indexes.
+    #[must_use]
+    pub fn upper_edge(&self) -> i32 {
+        self.top - 2 * self.label
+    }
+
+    /// Returns the servers as a column on a stage of this size.
+    #[must_use]
+    pub fn ring(&self, width: f64, height: f64) -> Ring {
+        let scale = (f64::from(self.radius) / 26.0).clamp(1.0, 1.35);
+        // A message stays clear of the trunk and of the disc.
+        let inner = f64::from(self.rim()) - 14.0 * scale;
+        let gutter = Gutter { outer: inner.min(f64::from(self.trunk()) + 24.0 * scale), inner, scale };
+        let centre = |row| Point {
+            x: f64::from(self.head),
+            y: f64::from(self.top + row * self.row + self.cell_height / 2),
+        };
+        let servers = (0..self.plan.rows).map(centre).collect();
+        Ring {
+            width,
+            height,
+            radius: f64::from(self.radius),
+            servers,
+            gutter: Some(gutter),
+            ..Ring::default()
+        }
+    }
+
+    /// Returns the size of an entry.
+    #[must_use]
+    pub fn cell(&self) -> Cell {
+        let has_only_term = self.plan.letters.is_none();
+        Cell {
+            column: f64::from(self.cell_width() + GAP),
+            height: self.cell_height + 1,
+            letter: f64::from(self.entry_font) * if has_only_term { 0.6 } else { 0.66 },
+            has_term: self.plan.has_terms,
+            has_only_term,
+        }
+    }
+
+    /// Returns the scroll range of a table with `used_columns`.
+    #[must_use]
+    pub fn extent(&self, used_columns: u64) -> Extent {
+        // An extent adds a spare column for nextIndex, which the used ones include if it is shown.
+        Extent {
+            view: self.table_width().into(),
+            last_index: used_columns.saturating_sub(1),
+            column: self.column.into(),
+        }
+    }
+
+    /// Returns the origin of the rows and of the [`Grid`], which are laid out for gaps of [`GAP`].
+    #[must_use]
+    pub fn origin(&self) -> (i32, i32) {
+        (self.cells - self.inset(), self.top - 1)
+    }
+
+    /// Returns the positions at which a reason frames the cells.
+    #[must_use]
+    pub fn grid(&self, window: Window) -> Grid {
+        let (band, inset) = (self.cell().band(), self.inset());
+        let [width, top, row, band, cell_height] =
+            [self.table_width(), 1 - inset, self.row, band, self.cell_height - band + 2 * inset]
+                .map(f64::from);
+        Grid { window, width, top, row, band, cell_height }
+    }
+
+    /// Returns the font size of a server's name.
+    #[must_use]
+    pub fn name_font(&self) -> i32 {
+        (self.radius * 68 / 100).clamp(12, 26)
+    }
+
+    /// Returns the width of the columns in view.
+    #[must_use]
+    pub fn table_width(&self) -> i32 {
+        self.columns as i32 * self.column
+    }
+
+    pub(super) fn table_end(&self) -> i32 {
+        self.cells + self.table_width()
+    }
+
+    pub(super) fn cell_width(&self) -> i32 {
+        self.column - self.gap
+    }
+
+    fn inset(&self) -> i32 {
+        (self.gap - GAP) / 2
+    }
+
+    /// Returns the x of the line that joins the branches.
+    pub(super) fn trunk(&self) -> i32 {
+        self.left + 4
+    }
+
+    /// Returns the x at which a branch ends.
+    pub(super) fn rim(&self) -> i32 {
+        self.head - self.radius - 6
+    }
+
+    pub(super) fn top_of(&self, server: ServerId) -> i32 {
+        self.top + server.position() as i32 * self.row
+    }
+
+    pub(super) fn middle_of(&self, server: ServerId) -> i32 {
+        self.top_of(server) + self.cell_height / 2
+    }
+
+    /// Returns the middle of the line directly under a row's cells.
+    pub(super) fn lane_of(&self, server: ServerId) -> i32 {
+        self.top_of(server) + self.cell_height + if self.is_narrow { 9 } else { self.ems(0.6) }
+    }
+
+    /// Returns the middle of a narrow row's line of words.
+    pub(super) fn words_of(&self, server: ServerId) -> i32 {
+        self.lane_of(server) + if self.plan.has_lane { NARROW_LINE } else { 0 }
+    }
+
+    /// Converts a multiple of the labels' font size to pixels.
+    pub(super) fn ems(&self, ems: f64) -> i32 {
+        px(f64::from(self.label) * ems)
+    }
+}
+
+impl Plan {
+    fn signs_height(&self) -> i32 {
+        if self.has_signs { SIGNS_HEIGHT } else { 0 }
+    }
+}

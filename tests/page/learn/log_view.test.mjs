@@ -1,0 +1,83 @@
+// The log view, which a script chooses with `hide ring`.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { settled } from "../harness/activity.mjs";
+import { violations } from "../harness/axe.mjs";
+import { openCluster } from "../harness/open.mjs";
+import { soon } from "../harness/soon.mjs";
+import { press, shows } from "../harness/tasks.mjs";
+
+const fixture = (name) => readFileSync(new URL(`../fixtures/log_view/${name}.raft`, import.meta.url), "utf8");
+const [FIGURE_7, BACKUP] = ["figure-7", "fast-backup"].map(fixture);
+
+async function open(t, script, firstText, [width, height] = [1280, 720]) {
+  const { page } = await openCluster(t, { query: `?speed=10&script=${encodeURIComponent(script)}`, context: { viewport: { width, height } } });
+  await shows(page, firstText);
+  await settled(page);
+  return page;
+}
+
+const middle = async (page, selector) => {
+  const { x, y, width, height } = await page.locator(selector).boundingBox();
+  return { x: x + width / 2, y: y + height / 2 };
+};
+const boxes = (page) => page.locator(".log-row .entry rect, .disc").evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
+
+for (const size of [[1280, 720], [800, 580], [390, 664]]) {
+  test(`at ${size.join("×")}, Figure 7 is whole, its servers head their rows, and nothing moves between steps`, async (t) => {
+    const page = await open(t, FIGURE_7, "The top server is down.", size);
+    assert.equal(await page.locator('[data-log="S5"] .entry-term').allTextContents().then((terms) => terms.join("")), "111445566677");
+    for (const server of ["S1", "S7"]) {
+      const [disc, cell] = [await middle(page, `[data-server="${server}"] .disc`), await middle(page, `#entry-${server}-1 rect`)];
+      assert.ok(Math.abs(disc.y - cell.y) <= 1.5 && disc.x < cell.x, JSON.stringify([disc, cell]));
+    }
+    const before = await boxes(page);
+    await press(page, "Next");
+    await shows(page, "Three servers can win.");
+    await settled(page);
+    assert.equal(await page.locator(".backdrop .tick").count(), 3);
+    assert.deepEqual(await boxes(page), before);
+    assert.deepEqual(await violations(page), []);
+  });
+}
+
+test("each refusal is on its sender's branch, and screen readers get its operands", async (t) => {
+  const page = await open(t, BACKUP, "Each refusal");
+  const labels = ["S2: no: term 5 from index 2", "S3: no: term 4 from index 1", "S4: no: log ends at index 1"];
+  assert.deepEqual((await page.locator(".board li").allTextContents()).sort(), labels);
+  const [message, disc] = [await middle(page, '[data-message][data-from="S3"] .outline'), await middle(page, '[data-server="S3"] .disc')];
+  assert.ok(Math.abs(message.y - disc.y) <= 1 && message.x < disc.x);
+});
+
+test("the keyboard opens a server's card without moving the table, and Inspect restores the ring", async (t) => {
+  const page = await open(t, FIGURE_7, "The top server is down.");
+  const before = await boxes(page);
+  await page.locator('[data-server="S5"]').press("Enter");
+  await page.getByRole("button", { name: "Crash S5", exact: true }).waitFor();
+  await settled(page);
+  assert.deepEqual(await boxes(page), before);
+
+  const inspect = page.getByRole("button", { name: "Inspect", exact: true });
+  await inspect.click();
+  await soon(() => page.locator(".board, .row-head").count(), 0);
+  await page.locator(".column > .logs").waitFor();
+  await inspect.click();
+  await soon(() => page.locator(".row-head").count(), 7);
+});
+
+test("a selected server has no second highlight", async (t) => {
+  const page = await open(t, "elect S1\n? Does S1 or S2 lead?\n+ S1\n- S2", "Does S1 or S2 lead?");
+  await page.locator('[data-server="S1"]').click();
+  await soon(() => page.locator("[data-highlight]").evaluateAll((all) => all.map(({ dataset }) => dataset.highlight)), ["S2"]);
+});
+
+test("Save a still picture saves the step as it is shown", async (t) => {
+  const page = await open(t, BACKUP, "Each refusal");
+  await page.keyboard.press("Control+k");
+  await page.locator("dialog [role=combobox]").fill("Export an animation");
+  await page.keyboard.press("Enter");
+  const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Save a still picture" }).click()]);
+  assert.match(readFileSync(await download.path(), "utf8"), />term 5 from index 2</);
+});
