@@ -7,6 +7,9 @@ use raftglass_input::{half_width, is_invisible, is_space, uncoloured};
 use raftglass_node::kv::Proposal;
 use std::ops::Range;
 
+/// The characters that are typed between an entry's term and its command.
+const COLONS: [char; 3] = [':', '：', '∶'];
+
 /// Shell prompts that may precede a line copied from a terminal.
 const PROMPTS: [&str; 7] = ["$", "%", ">>>", "❯", "›", "➜", "λ"];
 
@@ -169,8 +172,9 @@ impl Corrector<'_> {
             Expected::Duration | Expected::Range | Expected::Wait => {
                 return self.correct_duration(&normalized, span);
             }
+            Expected::EntryOfTerm { .. } if !word.contains(COLONS) => correct_number(&normalized, "")?,
             Expected::Entry | Expected::EntryOfTerm { .. } => {
-                let colon = word.find([':', '：', '∶'])?;
+                let colon = word.find(COLONS)?;
                 let end = colon + word[colon..].chars().next()?.len_utf8();
                 let term: String = word[..end].chars().map(half_width).collect();
                 return self.replacement_if_changed(self.at..self.at + end, term);

@@ -10,6 +10,7 @@ fn parse(text: &str) -> Script {
 fn entries_print_as_they_were_written() {
     let text = "disk S1 holds term 4 log 1 1:\"\" 4:a 4\nexpect S1 log 1 1 4 4\n";
     assert_eq!(parse(text).to_string(), text);
+    assert_eq!(parse("expect S1 log １ ４").to_string(), "expect S1 log 1 4\n");
 }
 
 #[test]
