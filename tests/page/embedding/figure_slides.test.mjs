@@ -3,11 +3,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { rendered } from "../harness/activity.mjs";
+import { rendered, settled } from "../harness/activity.mjs";
 import { Cluster } from "../harness/cluster.mjs";
 import { FIRST_NOTE, LESSON, assertPrinted, printSheets, showsAllParts } from "../harness/figure.mjs";
 import { advance, passing } from "../harness/frames.mjs";
 import { openAt } from "../harness/host.mjs";
+import { openCluster } from "../harness/open.mjs";
 import { serve } from "../harness/server.mjs";
 import { PATIENCE, soon, until } from "../harness/soon.mjs";
 import { card, shows } from "../harness/tasks.mjs";
@@ -66,15 +67,20 @@ test("Escape closes a card, and not the slide", async (t) => {
   assert.equal(await page.evaluate(() => globalThis.Reveal.isOverview()), false);
 });
 
-test("Pause stays in sight during an experiment on a slide", async (t) => {
-  const { frameOf } = await open(t, "#/file");
-  const frame = await frameOf("#file");
-  await shows(frame, FIRST_NOTE);
-  await frame.locator('[data-server="S2"]').click();
-  await frame.locator(".stage-card").getByText("Time out").click();
-  await frame.locator(".narrated:not(.scripted)").waitFor();
-  await frame.evaluate(() => document.querySelector(".page").style.setProperty("--overflow", "24px"));
-  assert.ok(await frame.locator(".deck .play").evaluate((button) => button.getBoundingClientRect().bottom <= innerHeight));
+test("Pause stays in sight during an experiment in a frame of a slide's size", async (t) => {
+  const script = encodeURIComponent("raftglass servers=7
+disk S1 holds log 1:a
+> Who can win?
+crash S1
+> Not S1.");
+  const { page } = await openCluster(t, { query: `?embed&script=${script}`, context: { viewport: { width: 1228, height: 560 } } });
+  await shows(page, "Who can win?");
+  await page.locator('[data-server="S5"]').click();
+  await page.locator(".stage-card").getByText("Time out").click();
+  await page.locator(".narrated:not(.scripted)").waitFor();
+  await settled(page);
+  await page.evaluate(() => scrollTo(0, 0));
+  assert.ok(await page.locator(".deck .play").evaluate((button) => button.getBoundingClientRect().bottom <= innerHeight));
 });
 
 test("a figure takes the rest of its slide, and grows with the screen", async (t) => {

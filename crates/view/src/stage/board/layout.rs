@@ -108,7 +108,8 @@ impl Layout {
             cells: gutter + 2 * radius + px(f64::from(label) * words),
             top: 2 * label,
             columns: plan.columns.min(MAX_COLUMNS),
-            column: size,
+            // A cell with a command has its term above it, as a word and a number.
+            column: if plan.letters.is_some() { share(125) } else { size },
             row: size + 2 + if plan.has_lane { label * 11 / 10 } else { 0 },
             gap,
             cell_height: size - gap,
