@@ -68,11 +68,7 @@ test("Escape closes a card, and not the slide", async (t) => {
 });
 
 test("Pause stays in sight during an experiment in a frame of a slide's size", async (t) => {
-  const script = encodeURIComponent("raftglass servers=7
-disk S1 holds log 1:a
-> Who can win?
-crash S1
-> Not S1.");
+  const script = encodeURIComponent("raftglass servers=7\ndisk S1 holds log 1:a\n> Who can win?\ncrash S1\n> Not S1.");
   const { page } = await openCluster(t, { query: `?embed&script=${script}`, context: { viewport: { width: 1228, height: 560 } } });
   await shows(page, "Who can win?");
   await page.locator('[data-server="S5"]').click();
