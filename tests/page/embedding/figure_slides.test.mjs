@@ -50,6 +50,8 @@ async function turnTo(page, key, slide) {
 
 test("after a jump to a distant slide, its figure fits", async (t) => {
   const { page, frameOf } = await open(t, "");
+  // The slide is higher than the figure is before it is measured.
+  await page.evaluate(() => globalThis.Reveal.configure({ width: 1280, height: 960, transition: "none" }));
   await page.evaluate(() => globalThis.Reveal.slide(5));
   await shows(await frameOf("#builtin"), "(a) S1 leads term 2.");
   const bottom = (selector) => page.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);
