@@ -24,7 +24,7 @@ fn a_bare_term_in_a_condition_matches_any_command() {
 #[test]
 fn a_failure_prints_bare_terms() {
     let failure = run(&parse("disk S1 holds log 5 6\nexpect S1 log 5 6 7")).unwrap_err();
-    assert!(failure.to_string().ends_with("log 5 6"), "{failure}");
+    assert!(failure.to_string().ends_with("found `S1 log 5 6`"), "{failure}");
 }
 
 #[test]
