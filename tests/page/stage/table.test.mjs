@@ -77,6 +77,9 @@ test("a lesson has the legend, which fits its dialog", async (t) => {
   await cluster.button("Legend").click();
   const dialog = page.getByRole("dialog");
   for (const mark of ["no-op", /^client/, /^retry/, "not the leader's entry", /^old$/, /^outdated/]) await dialog.getByText(mark).waitFor();
+  // Some samples have no term, and so no colour of their own.
+  const fills = await dialog.locator(".entry rect").evaluateAll((boxes) => boxes.map((box) => getComputedStyle(box).fill));
+  assert.ok(fills.length > 0 && !fills.includes("rgb(0, 0, 0)"), fills.join());
   const onStage = await dialog.locator("ul").first().locator("span").allTextContents();
   assert.deepEqual(onStage.slice(0, 3), ["leader", "follower", "each term has a colour"]);
   assert.ok(!onStage.includes("network partition") && onStage.length < 12, onStage.join());

@@ -594,7 +594,7 @@ pub const QUESTIONS: &[Question] = &[
         "Figure 2",
         label!("What do the arcs and boxes mean?"),
         label!(
-            "The arc around a server is its election timer. A box is an entry of a log. Its outline is dashed while the entry is only in memory, and solid once it is on disk. The box is filled in once the server knows that the entry is committed."
+            "The arc around a server is its election timer. A box is an entry of a log. Its outline is dashed while the entry is only in memory, and solid once it is on disk. The box stays pale until the server knows that the entry is committed."
         ),
     ),
 ];
