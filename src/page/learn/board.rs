@@ -93,11 +93,12 @@ impl BoardState {
             has_legend: false,
             ..beside_ring.clone()
         };
-        let class = match plan.text_room {
-            TextRoom::Note => "board above-note",
-            TextRoom::Question => "board above-question",
-            TextRoom::Task => "board above-task",
+        let text_room = match plan.text_room {
+            TextRoom::Note => "above-note",
+            TextRoom::Question => "above-question",
+            TextRoom::Task => "above-task",
         };
+        let class = format!("board {text_room}{}", if plan.has_lane { " with-lanes" } else { "" });
         let labels = board.description();
         html! {
             <div {class}>

@@ -7,7 +7,7 @@ import { settled } from "../harness/activity.mjs";
 import { violations } from "../harness/axe.mjs";
 import { openCluster } from "../harness/open.mjs";
 import { soon } from "../harness/soon.mjs";
-import { press, shows } from "../harness/tasks.mjs";
+import { card, press, shows } from "../harness/tasks.mjs";
 
 const fixture = (name) => readFileSync(new URL(`../fixtures/log_view/${name}.raft`, import.meta.url), "utf8");
 const [FIGURE_7, BACKUP] = ["figure-7", "fast-backup"].map(fixture);
@@ -65,6 +65,32 @@ test("the keyboard opens a server's card without moving the table, and Inspect r
   await page.locator(".column > .logs").waitFor();
   await inspect.click();
   await soon(() => page.locator(".row-head").count(), 7);
+});
+
+/** Returns whether a pointer at the middle of an element reaches it. */
+const isReachable = (locator) => locator.evaluate((element) => {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+});
+
+test("the notice about a resumed lesson leaves its buttons free", async (t) => {
+  const { page } = await openCluster(t, { query: "?lesson=figure-8&speed=10", context: { viewport: { width: 1440, height: 900 } } });
+  await press(page, "Next");
+  await shows(page, "(b) S5 won term 3");
+  await page.reload();
+  await shows(page, "(b) S5 won term 3");
+  await page.getByText("Lesson resumed.").waitFor();
+  await settled(page);
+  for (const button of await card(page).getByRole("button").all()) assert.ok(await isReachable(button), await button.ariaSnapshot());
+});
+
+test("on a phone, nine rows with markers are all there, and two digits fit into a cell", async (t) => {
+  const script = `raftglass servers=9\nhide ring\ndisk S1 holds log${" 11".repeat(30)}\nelect S1\nshow next-index\n> Nine logs.\n> Next.\n? Who leads?\n+ S1\n- S2`;
+  const page = await open(t, script, "Nine logs.", [390, 664]);
+  const last = page.locator('[data-server="S9"]');
+  assert.ok(await isReachable(last));
+  const [cell, digits] = await Promise.all(["rect", "text"].map((part) => page.locator(`#entry-S1-30 ${part}`).boundingBox()));
+  assert.ok(digits.width < cell.width, `${digits.width} px in ${cell.width} px`);
 });
 
 test("a selected server has no second highlight", async (t) => {

@@ -67,7 +67,7 @@ pub fn operands(message: &Message) -> (String, String) {
 
 fn entry_count(count: usize) -> String {
     match count {
-        0 => t!("no entries").to_owned(),
+        0 => t!("heartbeat").to_owned(),
         1 => t!("1 entry").to_owned(),
         number => t!("{number} entries", number),
     }

@@ -69,6 +69,7 @@ impl Board {
         let highlighted = if has_frames { &[][..] } else { &self.scene.entries };
         let mut shapes = marks::indexes(table);
         shapes.extend(marks::crop_lines(table));
+        shapes.extend(marks::row_lines(table));
         shapes.extend(marks::highlights(table, highlighted));
         shapes.extend(gutter::boundaries(table, &self.groups));
         shapes.extend(gutter::lines(table, &self.groups, &self.links));

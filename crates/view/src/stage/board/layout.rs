@@ -114,12 +114,12 @@ impl Layout {
             gap,
             cell_height: size - gap,
         };
-        layout.widened_for_commands()
+        layout.widened_for_contents()
     }
 
     /// Lays out rows with words under them. The rows share the stage's `height`, whatever the `size` of a column.
     fn narrow(plan: Plan, size: i32, height: i32) -> Layout {
-        let (top, lines) = (24, NARROW_LINE * (1 + i32::from(plan.has_lane)) + 2);
+        let (top, lines) = (24, NARROW_LINE + 2 + if plan.has_lane { NARROW_LINE + 4 } else { 0 });
         let room = (height - top - plan.signs_height()) / plan.rows;
         let cell_height = (room - lines).min((size - GAP).max(32)).max(MIN_SIZE);
         let (gutter, radius) = (if plan.has_gutter { 56 } else { 0 }, 16);
@@ -139,12 +139,14 @@ impl Layout {
             gap: GAP,
             cell_height,
         };
-        layout.widened_for_commands()
+        layout.widened_for_contents()
     }
 
-    fn widened_for_commands(self) -> Layout {
-        let Some(letters) = self.plan.letters else { return self };
-        let needed = px(self.cell().column_for(letters, Term(1))) + self.gap;
+    fn widened_for_contents(self) -> Layout {
+        let needed = match self.plan.letters {
+            Some(letters) => px(self.cell().column_for(letters, Term(1))) + self.gap,
+            None => self.plan.last_term.to_string().len() as i32 * self.entry_font * 7 / 10 + 4 + self.gap,
+        };
         Layout { column: self.column.max(needed), ..self }
     }
 

@@ -45,6 +45,16 @@ pub fn crop_lines(table: Table) -> Vec<Shape> {
     before.chain(after.map(|log| zigzag(log, layout.table_end() + 3))).collect()
 }
 
+/// Returns a line below each narrow row whose words are so far from its cells that they could belong to the next row.
+pub fn row_lines(Table { layout, logs, .. }: Table) -> Vec<Shape> {
+    if !layout.is_narrow || !layout.plan.has_lane {
+        return Vec::new();
+    }
+    let line =
+        |log: &LogView| format!("M{} {}.5h{}", layout.cells, layout.top_of(log.id) - 4, layout.table_width());
+    vec![Shape::path("guide", logs.iter().skip(1).map(line).collect::<String>())]
+}
+
 /// A rectangle of cells: its first and last row, and the left edges of its first and last column.
 #[derive(Clone, Copy)]
 struct Block {
@@ -126,14 +136,15 @@ enum Overflow {
     Right,
 }
 
-/// Returns a symbol and its word under the cell of a server whose left edge is at `x`.
+/// Returns a symbol and its word under the cell of a server whose left edge is at `x`. The word is omitted if it would
+/// run into the margin.
 fn pointer(
     layout: &Layout,
     (x, server): (i32, ServerId),
     symbol: &'static str,
     word: Label,
     overflow: Overflow,
-) -> [Shape; 2] {
+) -> Vec<Shape> {
     let (middle, y) = (x + layout.cell_width() / 2, layout.lane_of(server));
     let (distance, width) = (layout.ems(0.65), layout.ems(0.9 * label::width(&word)));
     let fits = 2 * distance + width <= layout.column;
@@ -143,5 +154,9 @@ fn pointer(
         Overflow::Left => (middle, "label small strong end", -distance),
     };
     let scale = one_decimal(f64::from(layout.label) / 14.0);
-    [icon("pointer", symbol, (symbol_x, y), &scale), layout.label(class, symbol_x + offset, y, word)]
+    let mut shapes = vec![icon("pointer", symbol, (symbol_x, y), &scale)];
+    if offset < 0 || symbol_x + offset + width <= layout.table_end() + layout.label {
+        shapes.push(layout.label(class, symbol_x + offset, y, word));
+    }
+    shapes
 }

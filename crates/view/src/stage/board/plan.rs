@@ -4,7 +4,7 @@ use super::Board;
 use crate::common::views::{self, LogView, RoleView};
 use crate::learn::scene::Scene;
 use crate::stage::logs::cell;
-use raftglass_raft::Index;
+use raftglass_raft::{Index, Term};
 use raftglass_script::script::{Concept, Detail, Line, PlayerState, Script, ScriptPlayer};
 use raftglass_sim::World;
 
@@ -29,10 +29,12 @@ pub struct Plan {
     /// The width of the longest command in characters, or `None` if commands are hidden.
     pub(super) letters: Option<usize>,
     pub(super) has_terms: bool,
+    /// The highest term of any entry.
+    pub(super) last_term: Term,
     /// Whether any message is sent.
     pub(super) has_gutter: bool,
     /// Whether any step has labels under the cells.
-    pub(super) has_lane: bool,
+    pub has_lane: bool,
     /// Whether any step has a reason, whose signs are below the last row.
     pub(super) has_signs: bool,
     /// Whether any server is cut off, which takes the longest word in a row's head.
@@ -110,6 +112,7 @@ impl Plan {
         for log in world.servers().map(|server| server.log()) {
             let last = log.last_index();
             self.columns = self.columns.max(last.0);
+            self.last_term = self.last_term.max(log.last().term);
             if let Some(letters) = &mut self.letters {
                 let newest = log.iter_from(Index(last.0.saturating_sub(SAMPLE_ENTRIES).max(1)));
                 *letters = newest
