@@ -40,19 +40,29 @@ test("on paper there are its text, the ring and the logs, and nothing to press",
   assert.equal(await frame.getByRole("button", { name: "Next", exact: true }).isVisible(), false);
 });
 
-test("on paper of another width, the highlights stay on their servers", async (t) => {
-  const { page, frameOf } = await openHost(t, { body: LESSON });
+/** Prints a lesson on narrow paper, and returns the centres of the elements that `selectors` find. */
+async function centresOnPaper(t, lesson, selectors) {
+  const { page, frameOf } = await openHost(t, { body: LESSON.replace("figure-8", lesson) });
   const frame = await frameOf("#one");
-  await advanceUntil(frame.locator("[data-highlight=S2]"));
+  await advanceUntil(frame.locator(selectors[0]));
   await page.emulateMedia({ media: "print" });
   await settled(frame);
-  // Within one task, as in printing, so that the ring is not measured again.
-  const [disc, highlight] = await frame.evaluate(() => {
+  // Within one task, as in printing, so that the stage is not measured again.
+  return frame.evaluate((selectors) => {
     document.querySelector(".stage").style.width = "250px";
-    const boxes = ["[data-server=S2] .disc", "[data-highlight=S2]"].map((selector) => document.querySelector(selector).getBoundingClientRect());
+    const boxes = selectors.map((selector) => document.querySelector(selector).getBoundingClientRect());
     return boxes.map(({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 }));
-  });
+  }, selectors);
+}
+
+test("on paper of another width, the highlights stay on their servers", async (t) => {
+  const [highlight, disc] = await centresOnPaper(t, "one-entry", ["[data-highlight=S1]", "[data-server=S1] .disc"]);
   assert.ok(Math.hypot(disc.x - highlight.x, disc.y - highlight.y) < 1, JSON.stringify([disc, highlight]));
+});
+
+test("on paper of another width, the servers of the log view stay beside their logs", async (t) => {
+  const [entry, disc] = await centresOnPaper(t, "figure-7", [".board #entry-S7-1 rect", "[data-server=S7] .disc"]);
+  assert.ok(Math.abs(disc.y - entry.y) <= 1.5 && disc.x < entry.x, JSON.stringify([disc, entry]));
 });
 
 test("in a frame of Moodle's sizes or of a phone, the logs and the buttons are in sight", async (t) => {
