@@ -29,6 +29,7 @@ use super::share::saved_runs::SavedRun;
 use super::write_raft::Draw;
 use crate::page::common::browser::{AnimationLoop, NextFrame, PageHideListener, failed_writes};
 use crate::page::common::dom::{site_file, url};
+use crate::page::common::message::notice::Notice;
 use crate::page::common::message::open_request::{
     OpenRequest, OpenStepResult, Outcome, RunSource, Ticket, UrlChange,
 };
@@ -51,7 +52,7 @@ use std::rc::Rc;
 use theme::Theme;
 use web_sys::Element;
 use write_page::WritePage;
-use yew::{AttrValue, Callback, Component, Context, Html, NodeRef, classes, html};
+use yew::{Callback, Component, Context, Html, NodeRef, classes, html};
 
 /// Maximum number of notices about URL parameters.
 const MAX_URL_NOTICES: usize = 20;
@@ -70,9 +71,9 @@ pub struct App {
     /// Whether the animation loop requests another frame; shared with the loop.
     animating: Rc<Cell<bool>>,
     animation_loop: Option<AnimationLoop>,
-    notices: Rc<[AttrValue]>,
+    notices: Vec<Notice>,
     /// The notices about how the run was opened, which are removed when it closes.
-    run_notices: Vec<AttrValue>,
+    run_notices: Vec<Notice>,
     theme: Option<Theme>,
     _keyboard: Option<[EventListener; 2]>,
     _unload_listener: Option<PageHideListener>,
@@ -150,7 +151,6 @@ impl Component for App {
         let window = web_sys::window();
         let startup_source = import::startup_source();
         let (mut options, problems) = url::parse();
-        let problems = problems.iter().take(MAX_URL_NOTICES);
         let course_offer = CourseOffer::new(startup_source.is_none() && opening::is_plain_visit(&options));
         let write_page = WritePage::new(&mut options);
         let on = ctx.link().callback(AppMsg::Page);
@@ -158,7 +158,7 @@ impl Component for App {
         let on_outdated = on.clone();
         site_file::on_outdated(Callback::from(move |()| {
             on_outdated.emit(Msg::Outdated);
-            on_outdated.emit(Msg::Notice(raftglass_text::OUTDATED.to_string()));
+            on_outdated.emit(Msg::Notice(Notice::Outdated));
         }));
         let animating = Rc::new(Cell::new(false));
         let on_unload = on.clone();
@@ -171,7 +171,7 @@ impl Component for App {
             inbox: Inbox::new(&on, lazy::open),
             animation_loop: new_animation_loop(&on, &animating),
             animating,
-            notices: problems.map(|problem| AttrValue::from(problem.to_string())).collect(),
+            notices: Vec::new(),
             run_notices: Vec::new(),
             theme: Theme::new(preferences::theme(&options)),
             _keyboard: window.map(|window| keyboard::listen(&window, on.clone(), shortcuts_enabled.clone())),
@@ -202,8 +202,11 @@ impl Component for App {
             root: NodeRef::default(),
             on,
         };
+        for problem in problems.iter().take(MAX_URL_NOTICES) {
+            app.show_notice(problem.to_string().into());
+        }
         if languages::preferred() != text::language() {
-            app.show_notice(text::LANGUAGE_NOT_FETCHED.as_str());
+            app.show_notice(text::LANGUAGE_NOT_FETCHED.into());
         }
         // A visit to *Write Raft* opens no run until the user goes to the cluster.
         if !app.write_page.shown {

@@ -7,6 +7,7 @@ use crate::page::app::lazy::{self, Level};
 use crate::page::app::open_run::OpenRun;
 use crate::page::common::browser;
 use crate::page::common::dom::key_buffer;
+use crate::page::common::message::notice::Notice;
 use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::widgets::loading::Loading;
 use gloo_events::EventListener;
@@ -88,11 +89,11 @@ impl App {
             if self.options.embed && lazy::loaded().level < Level::Lessons {
                 self.reject_host_calls();
             }
-            return self.report_fetch_failure(text::LATER_NOT_FETCHED);
+            return self.report_fetch_failure(Notice::NotFetched);
         }
         self.retry_listener = None;
         self.course_offer.decide();
-        self.dismiss_notice(&text::LATER_NOT_FETCHED.as_str().into());
+        self.dismiss_notice(&Notice::NotFetched);
         let before = self.run.as_ref().map_or(Level::Nothing, |run| run.level);
         if let Some(run) = &mut self.run {
             run.extend_tools(None);

@@ -274,7 +274,7 @@ impl LessonTools {
     /// Opens the task of a figure or saved page at its start.
     fn start_again(&self, on: &Callback<Msg>) {
         if let (Some(result), Some(_)) = (self.learning.result(), url::saved_task()) {
-            on.emit(Msg::Notice(raftglass_text::learn::lessons::previous_code(&result.marks.code)));
+            on.emit(Msg::Notice(raftglass_text::learn::lessons::previous_code(&result.marks.code).into()));
         }
         if let Some(request) = exits::figure_task() {
             on.emit(request.into());

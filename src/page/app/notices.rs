@@ -1,12 +1,12 @@
 //! Dismissible notifications at the top of the page, such as problems with the URL or the storage.
 
+use crate::page::common::message::notice::Notice;
 use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::widgets::buttons::{Button, icon_button};
 use crate::page::common::widgets::icons;
 use crate::page::common::widgets::memoized_component::Part;
 use raftglass_text as text;
-use std::rc::Rc;
-use yew::{AttrValue, Callback, Html, html};
+use yew::{Callback, Html, html};
 
 /// Returns the button that opens the list of saved runs, where the user can make space.
 pub fn delete_runs_button() -> Button {
@@ -15,27 +15,31 @@ pub fn delete_runs_button() -> Button {
 
 #[derive(PartialEq)]
 pub struct Notices {
-    pub notices: Rc<[AttrValue]>,
+    pub notices: Vec<Notice>,
     pub on: Callback<Msg>,
 }
 
 impl Part for Notices {
     fn view(&self) -> Html {
-        let notice = |message: &AttrValue| {
+        let view = |notice: &Notice| {
             html! {
                 <p class="notice" role="alert">
-                    <span>{ message }</span>
-                    if *message == text::OUTDATED.as_str() {
-                        { Button::new(text::RELOAD, Msg::Reload).view(&self.on) }
-                    } else if *message == text::LATER_NOT_FETCHED.as_str() {
-                        { Button::new(text::TRY_AGAIN, Msg::LoadViews).view(&self.on) }
-                    } else if message.starts_with(text::STORAGE_IS_FULL.as_str()) {
-                        { delete_runs_button().view(&self.on) }
-                    }
-                    { icon_button("quiet bare", text::DISMISS, icons::CLOSE, None, &self.on, Msg::DismissNotice(message.clone())) }
+                    <span>{ notice.text() }</span>
+                    { remedy(notice).map(|button| button.view(&self.on)).unwrap_or_default() }
+                    { icon_button("quiet bare", text::DISMISS, icons::CLOSE, None, &self.on, Msg::DismissNotice(notice.clone())) }
                 </p>
             }
         };
-        html! { <>{ for self.notices.iter().map(notice) }</> }
+        html! { <>{ for self.notices.iter().map(view) }</> }
+    }
+}
+
+/// Returns the button that solves a notice's problem, if there is one.
+fn remedy(notice: &Notice) -> Option<Button> {
+    match notice {
+        Notice::Outdated => Some(Button::new(text::RELOAD, Msg::Reload)),
+        Notice::NotFetched => Some(Button::new(text::TRY_AGAIN, Msg::LoadViews)),
+        Notice::StorageFull(_) => Some(delete_runs_button()),
+        Notice::UnreadableDisks(_) | Notice::Label(_) | Notice::Sentence(_) => None,
     }
 }

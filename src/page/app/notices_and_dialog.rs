@@ -6,34 +6,33 @@ use crate::page::app::dialogs::DialogProps;
 use crate::page::app::lazy;
 use crate::page::app::open_run::OpenRun;
 use crate::page::app::tools::{RunEvent, Slot};
+use crate::page::common::message::notice::Notice;
 use crate::page::common::message::{Dialog, Msg, SavedRunsStatus};
 use crate::page::common::opening;
 use crate::page::common::widgets::dialog;
-use raftglass_text::{self as text, Label};
-use std::rc::Rc;
-use yew::{AttrValue, Context, Html, html};
+use yew::{Context, Html, html};
 
 impl App {
     /// Shows a notice at the end of the list, replacing an identical one.
-    pub(super) fn show_notice(&mut self, message: impl Into<AttrValue>) {
-        let message = message.into();
-        let others = self.notices.iter().filter(|notice| **notice != message).cloned();
-        self.notices = others.chain([message.clone()]).collect();
+    pub(super) fn show_notice(&mut self, notice: Notice) {
+        self.dismiss_notice(&notice);
+        self.notices.push(notice);
     }
 
-    /// Shows `message` as a notice about a failed fetch. If the page is outdated, reports the newer version
-    /// instead.
-    pub(super) fn report_fetch_failure(&mut self, message: Label) {
-        self.show_notice(if self.outdated { text::OUTDATED } else { message }.as_str());
+    /// Shows a notice about a failed fetch. If the page is outdated, reports the newer version instead.
+    pub(super) fn report_fetch_failure(&mut self, notice: Notice) {
+        self.show_notice(if self.outdated { Notice::Outdated } else { notice });
     }
 
     /// Returns the notices that do not belong to the open run.
-    pub(super) fn page_notices(&self) -> Rc<[AttrValue]> {
-        self.notices.iter().filter(|notice| !self.run_notices.contains(notice)).cloned().collect()
+    pub(super) fn page_notices(&self) -> Vec<Notice> {
+        let mut notices = self.notices.clone();
+        self.run_notices.iter().for_each(|notice| remove(&mut notices, notice));
+        notices
     }
 
-    pub(super) fn dismiss_notice(&mut self, message: &AttrValue) {
-        self.notices = self.notices.iter().filter(|notice| *notice != message).cloned().collect();
+    pub(super) fn dismiss_notice(&mut self, notice: &Notice) {
+        remove(&mut self.notices, notice);
     }
 
     /// Opens a dialog, or closes the current one if `dialog` is `None`.
@@ -101,5 +100,11 @@ impl App {
             layout: self.run.as_ref().map_or(self.layout, |run| run.layout),
             on: self.on.clone(),
         }
+    }
+}
+
+fn remove(notices: &mut Vec<Notice>, notice: &Notice) {
+    if let Some(position) = notices.iter().position(|shown| shown == notice) {
+        notices.remove(position);
     }
 }

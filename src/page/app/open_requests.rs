@@ -8,6 +8,7 @@ use crate::page::app::empty_state::EmptyState;
 use crate::page::app::lazy;
 use crate::page::app::open_run::{OpenRun, introduction};
 use crate::page::common::browser::{self, KeepReplaced, Opened, PageSession};
+use crate::page::common::message::notice::Notice;
 use crate::page::common::message::open_request::{
     Access, Fetching, OpenOptions, OpenRequest, OpenStepResult, Outcome, RunSource, Ticket, UrlChange,
 };
@@ -21,7 +22,7 @@ use raftglass_run::OpenResult;
 use raftglass_text::{self as text, Label};
 use std::mem;
 use wasm_bindgen_futures::spawn_local;
-use yew::{AttrValue, Context, Html, html};
+use yew::{Context, Html, html};
 
 /// A request to open a run that has not completed yet.
 pub(super) struct PendingRequest {
@@ -106,7 +107,7 @@ impl App {
         self.change_url(url);
         self.close_run();
         if is_deleted {
-            self.show_notice(text::DELETED_RUN_REPLACED.as_str());
+            self.show_notice(text::DELETED_RUN_REPLACED.into());
         }
         let on_progress = ticket.progress_callback(text::OPENING, &self.on);
         let on = self.on.clone();
@@ -152,7 +153,7 @@ impl App {
             }
             OpenStepResult::NotFetched => {
                 self.pending = None;
-                self.report_fetch_failure(text::LATER_NOT_FETCHED);
+                self.report_fetch_failure(Notice::NotFetched);
             }
         }
     }
@@ -166,7 +167,7 @@ impl App {
             self.empty_state = EmptyState::ScriptErrors(problems.to_vec());
             return;
         }
-        problems.iter().for_each(|problem| self.show_notice(problem.message.clone()));
+        problems.iter().for_each(|problem| self.show_notice(problem.message.clone().into()));
         if let (Some(PendingRequest { mut request, .. }), Some(problem)) =
             (self.pending.take(), problems.first())
         {
@@ -273,8 +274,8 @@ impl App {
         } else if matches!(request.source, RunSource::Visit) {
             run.resume_introduction(is_reload);
         }
-        self.run_notices = run.opening_notices().map(AttrValue::from).collect();
-        for notice in self.run_notices.clone() {
+        for notice in run.opening_notices().into_iter().flatten() {
+            self.run_notices.push(notice.clone());
             self.show_notice(notice);
         }
         if let Some(reply) = reply {

@@ -14,6 +14,7 @@ use crate::page::app::lazy::Level;
 use crate::page::common::browser::PageSession;
 use crate::page::common::cached_view_models::Snapshot;
 use crate::page::common::dom::measure::SizeObserver;
+use crate::page::common::message::notice::Notice;
 use crate::page::common::message::{Msg, Selection};
 use crate::page::common::opening;
 use crate::page::common::run_state::{Playback, RunState};
@@ -214,11 +215,9 @@ impl OpenRun {
     }
 
     /// Returns the notices about how the run was opened and whether it is saved.
-    pub fn opening_notices(&self) -> impl Iterator<Item = String> {
-        let disks = self.disk_notice.as_ref().map(|notice| notice.text.clone());
+    pub fn opening_notices(&self) -> [Option<Notice>; 3] {
+        let disks = self.disk_notice.as_ref().map(|notice| Notice::UnreadableDisks(notice.servers));
         [opening::opening_notice(&self.session), disks, opening::unsaved_notice(&self.save_status)]
-            .into_iter()
-            .flatten()
     }
 
     /// Rebuilds all cached text after the language has changed.

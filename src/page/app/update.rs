@@ -45,7 +45,7 @@ impl App {
             Msg::RunsDeleted(all_deleted) => {
                 self.saved_runs_status =
                     if all_deleted { SavedRunsStatus::Idle } else { SavedRunsStatus::NotDeleted };
-                browser::retry_preferences(|notice| self.dismiss_notice(&notice.into()));
+                browser::retry_preferences(|notice| self.dismiss_notice(&notice));
                 self.handle_message(ctx, Msg::RetrySaving);
                 self.refresh_saved_runs();
             }
@@ -89,8 +89,8 @@ impl App {
             }
             Msg::Theme(requested) => self.set_theme(requested),
             Msg::FollowHost(theme, language) => self.follow_host(ctx, theme, language),
-            Msg::Notice(sentence) => self.show_notice(sentence),
-            Msg::DismissNotice(sentence) => self.dismiss_notice(&sentence),
+            Msg::Notice(notice) => self.show_notice(notice),
+            Msg::DismissNotice(notice) => self.dismiss_notice(&notice),
             run_msg => {
                 // Without a run, a call from the host page still needs a render, after which it is answered.
                 let Some(run) = &mut self.run else { return matches!(run_msg, Msg::Tool(_)) };
@@ -153,7 +153,9 @@ impl App {
     /// Switches to a language and stores the choice. `catalogue` has its translated texts: `Some(None)` for
     /// English, and `None` after a failed fetch, which only shows a notice.
     pub(super) fn set_language(&mut self, language: Language, catalogue: Option<Option<Catalogue>>) {
-        let Some(catalogue) = catalogue else { return self.report_fetch_failure(text::LANGUAGE_NOT_FETCHED) };
+        let Some(catalogue) = catalogue else {
+            return self.report_fetch_failure(text::LANGUAGE_NOT_FETCHED.into());
+        };
         languages::activate(catalogue);
         if !self.options.embed {
             languages::save_preference(language);

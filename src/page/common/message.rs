@@ -3,6 +3,7 @@
 pub mod exits;
 pub mod imports;
 pub mod learn;
+pub mod notice;
 pub mod open_request;
 pub mod panels;
 pub mod take_once;
@@ -22,6 +23,7 @@ use yew::AttrValue;
 
 use imports::{ImportMsg, TraceMsg};
 use learn::{LearnMsg, TaskMsg};
+use notice::Notice;
 use open_request::{OpenRequest, Ticket, UrlChange};
 use panels::{DiagramMsg, EventsMsg, InvariantsMsg, NetworkMsg, RulesMsg, ScriptMsg};
 use timeline::{Gesture, TimelineMsg};
@@ -127,11 +129,10 @@ pub enum Msg {
     /// Reloads the page, and keeps its run.
     Reload,
     /// Shows a warning at the top of the page, until the user dismisses it.
-    Notice(String),
+    Notice(Notice),
     /// Shows a notice on the stage, which goes away by itself.
     BriefNotice(AttrValue),
-    /// Removes the notice with this text.
-    DismissNotice(AttrValue),
+    DismissNotice(Notice),
     /// A keyboard shortcut was pressed.
     Key(Command),
     /// Runs a shortcut's command from a button, a menu or the palette.

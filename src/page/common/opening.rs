@@ -6,6 +6,7 @@ use crate::page::common::browser::{
     RunInOtherTab, UnreadableRun, WebStorage, course_scope, task_runs,
 };
 use crate::page::common::message::Msg;
+use crate::page::common::message::notice::Notice;
 use crate::page::common::message::open_request::Access;
 use raftglass_embed::{Options, Persist};
 use raftglass_node::store::StorageError;
@@ -149,7 +150,7 @@ pub async fn open(
     let progress = Rc::clone(&on_progress);
     if keep == KeepReplaced::Always && matches!(target, OpenTarget::Request(_)) {
         // The new run has an ID of its own, so the earlier one stays where it is.
-        on.emit(Msg::Notice(text::REPLACED_RUN_KEPT.to_string()));
+        on.emit(Msg::Notice(text::REPLACED_RUN_KEPT.into()));
     }
     let mut opened = match target {
         OpenTarget::Request(request) => browser::open(request, on_progress).await,
@@ -181,8 +182,8 @@ async fn replace_run(
 ) -> Opened {
     let (opened, fate) = browser::replace_run_and_report(run, area, setup, embedded, keep, on_progress).await;
     match fate {
-        Some(ReplacedRun::Kept) => on.emit(Msg::Notice(text::REPLACED_RUN_KEPT.to_string())),
-        Some(ReplacedRun::Deleted) => on.emit(Msg::Notice(text::REPLACED_RUN_DELETED.to_string())),
+        Some(ReplacedRun::Kept) => on.emit(Msg::Notice(text::REPLACED_RUN_KEPT.into())),
+        Some(ReplacedRun::Deleted) => on.emit(Msg::Notice(text::REPLACED_RUN_DELETED.into())),
         None => {}
     }
     opened
@@ -229,13 +230,13 @@ pub fn skip_idle_time(session: &mut PageSession, lead: Micros) {
 }
 
 /// Returns the notice about how a run was opened, if any.
-pub fn opening_notice(session: &PageSession) -> Option<String> {
+pub fn opening_notice(session: &PageSession) -> Option<Notice> {
     match session.open_result() {
         // The narration tells that the servers have restarted.
         OpenResult::New | OpenResult::Resumed => None,
-        OpenResult::Changed { cells } => Some(text::resumed_changed(cells)),
-        OpenResult::Copied => Some(text::COPIED.to_string()),
-        OpenResult::FromDisks => Some(text::FROM_DISKS.to_string()),
+        OpenResult::Changed { cells } => Some(text::resumed_changed(cells).into()),
+        OpenResult::Copied => Some(text::COPIED.into()),
+        OpenResult::FromDisks => Some(text::FROM_DISKS.into()),
         // A shared run has a permanent banner instead.
         OpenResult::Shared(_) => None,
     }
@@ -249,7 +250,7 @@ pub const STORAGE_CLEARED: Persistence = Persistence::Memory(MemoryOnlyReason::E
 
 /// Returns the reason why a run is not saved, or `None` if it is saved or was never meant to be. A full or cleared
 /// storage has a banner instead.
-pub fn unsaved_notice(status: &Persistence) -> Option<String> {
+pub fn unsaved_notice(status: &Persistence) -> Option<Notice> {
     match status {
         Persistence::Saved
         | Persistence::Memory(
@@ -258,13 +259,13 @@ pub fn unsaved_notice(status: &Persistence) -> Option<String> {
             | MemoryOnlyReason::Erased
             | MemoryOnlyReason::Refused(StorageError::Full),
         ) => None,
-        Persistence::Memory(MemoryOnlyReason::View) => Some(text::VIEW.to_string()),
-        Persistence::Memory(MemoryOnlyReason::TakenOver) => Some(text::TAKEN_OVER.to_string()),
+        Persistence::Memory(MemoryOnlyReason::View) => Some(text::VIEW.into()),
+        Persistence::Memory(MemoryOnlyReason::TakenOver) => Some(text::TAKEN_OVER.into()),
         Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Blocked)) => {
-            Some(text::STORAGE_BLOCKED.to_string())
+            Some(text::STORAGE_BLOCKED.into())
         }
         Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Failed(message))) => {
-            Some(text::storage_failed(message))
+            Some(text::storage_failed(message).into())
         }
     }
 }

@@ -3,6 +3,7 @@
 use super::layout_repair::repaired;
 use super::message::{Msg, Selection};
 use crate::page::common::browser::PageSession;
+use crate::page::common::message::notice::Notice;
 use raftglass_embed::{Layout, Speed};
 use raftglass_view::learn::task::TaskKind;
 use raftglass_view::stage::actions::{self, Offer};
@@ -82,7 +83,7 @@ impl RunState<'_> {
     }
 
     /// Shows a warning at the top of the page.
-    pub fn notice(&self, message: String) {
-        self.on.emit(Msg::Notice(message));
+    pub fn notice(&self, notice: impl Into<Notice>) {
+        self.on.emit(Msg::Notice(notice.into()));
     }
 }

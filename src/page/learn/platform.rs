@@ -102,7 +102,7 @@ fn execute(effect: Effect, run: &mut RunState) {
         Effect::ShowRules => on.emit(RulesMsg::Write.into()),
         Effect::RaiseScriptPanel => on.emit(Msg::RaisePanel(Panel::Script)),
         Effect::ClearSelection => *run.selection = Selection::Nothing,
-        Effect::Notice(text) => on.emit(Msg::Notice(text.to_string())),
+        Effect::Notice(text) => on.emit(Msg::Notice(text.into())),
         Effect::BriefNotice(text) => run.brief_notice(text),
         Effect::Jump => run.jumped = true,
         Effect::RunSlice => emit_deferred(on, TaskMsg::RunSlice),

@@ -118,7 +118,7 @@ impl Inbox {
                 return false;
             }
             ImportMsg::Notice(notice) => {
-                self.on.emit(Msg::Notice(notice.clone()));
+                self.on.emit(Msg::Notice(notice.clone().into()));
                 self.notices.push(notice.clone());
                 return false;
             }
@@ -338,7 +338,7 @@ fn listeners(window: &Window, on: &Callback<Msg>) -> Vec<EventListener> {
         } else if contains_code(&text) && !is_in_field {
             "lesson.txt"
         } else if text.len() > MAX_FILE_BYTES || text.lines().nth(MAX_PASTE_LINES).is_some() {
-            notices.emit(Msg::Notice(text::panels::scripts::TOO_LONG_TO_EDIT.to_string()));
+            notices.emit(Msg::Notice(text::panels::scripts::TOO_LONG_TO_EDIT.into()));
             "pasted.raft"
         } else if looks_like_lesson(&text) && !is_in_field {
             // Result codes treat this name as none.

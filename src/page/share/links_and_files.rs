@@ -157,7 +157,7 @@ impl Share {
                 State::Ready(Box::new(Ready { run, link, file: file.into(), too_large }))
             }
             Err(error) => {
-                on.emit(Msg::Notice(error.to_string()));
+                on.emit(Msg::Notice(error.to_string().into()));
                 State::Idle
             }
         };

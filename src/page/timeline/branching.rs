@@ -190,12 +190,8 @@ impl Timeline {
         let Some(travel) = self.access.travel_mut() else { return };
         let fit = travel.save_branches(run.session);
         if std::mem::replace(&mut self.branches_fit, fit) != fit {
-            let notice = text::BRANCHES_NOT_SAVED;
-            run.on.emit(if fit {
-                Msg::DismissNotice(notice.into())
-            } else {
-                Msg::Notice(notice.to_string())
-            });
+            let notice = text::BRANCHES_NOT_SAVED.into();
+            run.on.emit(if fit { Msg::DismissNotice(notice) } else { Msg::Notice(notice) });
         }
     }
 

@@ -81,7 +81,7 @@ impl Timeline {
             self.import_shared_branches(run);
             self.branches_changed(run, None);
             if run.session.has_unreadable_branches() {
-                run.notice(raftglass_text::timeline::BRANCHES_UNREADABLE.to_string());
+                run.notice(raftglass_text::timeline::BRANCHES_UNREADABLE);
             }
         }
         self.collect_markers(run);

@@ -65,7 +65,7 @@ async fn poll(name: String, on: Callback<Msg>, watch: Weak<()>) {
             }
             Some((UNCHANGED, _)) if known_bytes == 0 && !notified => {
                 notified = true;
-                on.emit(Msg::Notice(text::not_written_yet(&name)));
+                on.emit(Msg::Notice(text::not_written_yet(&name).into()));
             }
             Some((UNCHANGED, _)) => {}
             _ => return,

@@ -7,8 +7,7 @@ use raftglass_sim::facts::unreadable_disks;
 /// A notice that lists the servers whose disks are missing or damaged.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct DiskNotice {
-    pub text: String,
-    servers: ServerSet,
+    pub servers: ServerSet,
 }
 
 impl DiskNotice {
@@ -16,7 +15,7 @@ impl DiskNotice {
     #[must_use]
     pub fn of(world: &World) -> Option<DiskNotice> {
         let servers = unreadable_disks(world);
-        (!servers.is_empty()).then(|| DiskNotice { text: raftglass_text::refused_disks(servers), servers })
+        (!servers.is_empty()).then_some(DiskNotice { servers })
     }
 
     /// Returns whether the notice is still true. Otherwise the page removes it.

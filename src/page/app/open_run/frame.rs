@@ -5,6 +5,7 @@ use crate::page::app::lazy::{self, Level};
 use crate::page::app::tools::{self, RunEvent};
 use crate::page::common::dom::measure::SizeObserver;
 use crate::page::common::dom::query::{find, scroll_to};
+use crate::page::common::message::notice::Notice;
 use crate::page::common::message::{Msg, Selection};
 use crate::page::panels::dock::sizes::docks_are_beside_stage;
 use crate::page::stage::motion::{PaintInput, Painter};
@@ -74,7 +75,7 @@ impl OpenRun {
         self.check_save_status();
         let world = self.session.world();
         if let Some(notice) = self.disk_notice.take_if(|notice| !notice.holds(world)) {
-            self.on.emit(Msg::DismissNotice(notice.text.into()));
+            self.on.emit(Msg::DismissNotice(Notice::UnreadableDisks(notice.servers)));
         }
         let servers_before = self.snapshot.servers.clone();
         let has_new_snapshot = self.snapshot.refresh(world);

@@ -1,7 +1,8 @@
 //! The user's preferences and course progress in localStorage, which are independent of any run.
 
 use super::{WebStorage, failed_writes};
-use raftglass_node::store::{Storage as _, StorageError};
+use crate::page::common::message::notice::Notice;
+use raftglass_node::store::Storage as _;
 use raftglass_text::{self as text, Label};
 use std::cell::RefCell;
 use std::sync::Arc;
@@ -63,10 +64,10 @@ fn store(name: &str, value: Arc<str>, consequence: Label) {
 
 /// Writes the values that the storage has rejected. `dismiss` first receives the notice about each of them, and
 /// those that fail again are reported again.
-pub fn retry_preferences(mut dismiss: impl FnMut(String)) {
+pub fn retry_preferences(mut dismiss: impl FnMut(Notice)) {
     for Unsaved { name, value, replaces, consequence } in UNSAVED.take() {
         if stored(&name) == replaces {
-            text::not_saved(consequence, &StorageError::Full).into_iter().for_each(&mut dismiss);
+            dismiss(Notice::StorageFull(consequence));
             store(&name, value, consequence);
         }
     }

@@ -44,7 +44,7 @@ impl PrintableExam {
     /// the zip writer.
     pub fn save(&mut self, on: &Callback<Msg>) {
         if self.download(on).is_none() {
-            on.emit(Msg::Notice(text::NOT_SAVED.to_string()));
+            on.emit(Msg::Notice(text::NOT_SAVED.into()));
         }
     }
 

@@ -37,7 +37,7 @@ impl DiagramPanel {
         let Some((svg, name)) = self.export_svg(run, timeline) else { return };
         let file = File { name: format!("{name}.svg"), content: Content::Text(svg.into(), "image/svg+xml") };
         if download::save(file, run.on).is_none() {
-            run.notice(text::NOT_SAVED.to_string());
+            run.notice(text::NOT_SAVED);
         }
     }
 
@@ -49,7 +49,7 @@ impl DiagramPanel {
             let png = rasterize(&svg).await;
             let file = png.map(|content| File { name: format!("{name}.png"), content });
             if file.and_then(|file| download::save(file, &on)).is_none() {
-                on.emit(Msg::Notice(text::NOT_SAVED.to_string()));
+                on.emit(Msg::Notice(text::NOT_SAVED.into()));
             }
         });
     }

@@ -35,7 +35,7 @@ pub fn buttons(trace: &Rc<Trace>, started: bool, on: &Callback<Msg>) -> Html {
                 on.emit(request.into());
                 on.emit(TraceMsg::SetMode(TraceMode::Quiz).into());
             }
-            None => on.emit(Msg::Notice(exams::NO_MOMENT.to_string())),
+            None => on.emit(Msg::Notice(exams::NO_MOMENT.into())),
         }
     };
     html! {

@@ -130,7 +130,10 @@ fn the_notice_about_a_disk_ends_when_its_server_can_start() {
     assert_eq!(DiskNotice::of(&playing.world), None);
     lose_disk(&mut playing, id(2));
     let notice = DiskNotice::of(&playing.world).expect("a notice");
-    assert!(notice.text.starts_with("S2 cannot start") && notice.holds(&playing.world));
+    assert!(
+        raftglass_text::refused_disks(notice.servers).starts_with("S2 cannot start")
+            && notice.holds(&playing.world)
+    );
     playing.act(Action::Wipe { server: id(2) });
     assert!(!notice.holds(&playing.world));
 }

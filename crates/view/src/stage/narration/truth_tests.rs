@@ -448,7 +448,11 @@ fn sentences_and_notices_about_disks_are_true_in_every_frame() {
             let world = &playing.world;
             frames_without_server += usize::from(world.servers().all(|server| server.raft().is_none()));
             notice.take_if(|notice| !notice.holds(world));
-            for text in notice.iter().map(|notice| notice.text.clone()).chain([playing.sentence()]) {
+            for text in notice
+                .iter()
+                .map(|notice| raftglass_text::refused_disks(notice.servers))
+                .chain([playing.sentence()])
+            {
                 let Some(holds) = disks_hold(&text, world) else { continue };
                 assert!(holds, "seed {seed}, frame {frame}: {text}");
                 wordings.insert(parse(&text).0);
