@@ -2,6 +2,7 @@
 
 mod codes;
 mod columns;
+mod error;
 mod layout;
 mod records;
 mod table;
@@ -9,14 +10,15 @@ mod table;
 mod tests;
 
 pub use codes::contains_code;
+pub use error::GradeError;
 pub use table::{Table, Tally};
 
 use raftglass_practice::{Kind, QuestionFilter, Series};
 use raftglass_run::student_result::{self, AnswerKey, Reached, Uncheckable};
 use raftglass_script::script::Script;
+use raftglass_text::cli;
 use raftglass_text::learn::lessons::questions_right;
 use raftglass_text::share::grading as remarks;
-use raftglass_text::{self as text, cli};
 
 /// The exercise against which students' result codes are verified.
 pub enum Assignment {
@@ -79,7 +81,7 @@ impl Assignment {
 
     /// Returns the best grade of all result codes in `texts`, or else the first error. Returns `None` if there
     /// is nothing like a code.
-    pub fn best<'a>(&self, texts: impl IntoIterator<Item = &'a str>) -> Option<Result<Grade, String>> {
+    pub fn best<'a>(&self, texts: impl IntoIterator<Item = &'a str>) -> Option<Result<Grade, GradeError>> {
         let mut valid = Vec::new();
         let mut first_error = None;
         for code in texts.into_iter().flat_map(|text| self.codes_in(text)) {
@@ -119,8 +121,8 @@ impl Assignment {
         found
     }
 
-    /// Verifies a result code and returns its grade. The error is a message for the user.
-    fn check(&self, code: &str) -> Result<Grade, String> {
+    /// Verifies a result code and returns its grade.
+    fn check(&self, code: &str) -> Result<Grade, GradeError> {
         let (name, scripts) = match self {
             Assignment::Practice(filter) => return grade_practice(code, *filter),
             Assignment::Scripts(name, scripts, _) => (name.as_deref(), scripts),
@@ -138,7 +140,7 @@ impl Assignment {
             Err(Uncheckable::OtherKey(reached)) if self.uses_current_key() => {
                 Grade { warnings: vec![remarks::REGRADED.to_string()], ..Grade::from(reached) }
             }
-            Err(error) => return Err(text::result_error(&error)),
+            Err(error) => return Err(error.into()),
         };
         grade.lacks_lesson_name = codes::lacks_lesson_name(code);
         if grade.lacks_lesson_name {
@@ -156,9 +158,8 @@ impl Assignment {
 }
 
 /// Grades a result code for practice questions. The grade's remark lists the questions.
-fn grade_practice(code: &str, filter: Option<QuestionFilter>) -> Result<Grade, String> {
-    let series = student_result::series(code).unwrap_or(Err(Uncheckable::Other));
-    let series = series.map_err(|error| text::result_error(&error))?;
+fn grade_practice(code: &str, filter: Option<QuestionFilter>) -> Result<Grade, GradeError> {
+    let series = student_result::series(code).unwrap_or(Err(Uncheckable::Other))?;
     filter.map_or(Ok(()), |filter| check_questions(&series, filter))?;
     let (points, total) = series.marks();
     let questions: Vec<String> = series.given().map(|(name, _)| name.to_string()).collect();
@@ -167,10 +168,10 @@ fn grade_practice(code: &str, filter: Option<QuestionFilter>) -> Result<Grade, S
 }
 
 /// Checks that `series` has the number, kind and level of questions that `filter` asks for.
-fn check_questions(series: &Series, filter: QuestionFilter) -> Result<(), String> {
+fn check_questions(series: &Series, filter: QuestionFilter) -> Result<(), GradeError> {
     let count = series.given().count();
     if count != filter.length() {
-        return Err(cli::other_question_count(count, filter.length()));
+        return Err(GradeError::QuestionCount { found: count, expected: filter.length() });
     }
     for (index, (name, _)) in series.given().enumerate() {
         // The study's quiz is asked only by name, and a seed selects only the first question.
@@ -179,7 +180,7 @@ fn check_questions(series: &Series, filter: QuestionFilter) -> Result<(), String
             && filter.quiz.is_none_or(|quiz| quiz.at(index).allows(name))
             && (index > 0 || filter.seed.is_none_or(|seed| seed == name.seed));
         if !fits {
-            return Err(cli::other_question(&name.to_string()));
+            return Err(GradeError::OtherQuestion(name));
         }
     }
     Ok(())

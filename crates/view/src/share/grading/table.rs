@@ -4,7 +4,7 @@ use super::codes::resembles_code;
 use super::columns::{Ambiguity, CodeColumns};
 use super::layout::{cell, filled_width, find_header, first_code_row, has_code, has_whole_code};
 use super::records::{cells, detect_separator, is_code_fence, records};
-use super::{Assignment, Grade};
+use super::{Assignment, Grade, GradeError};
 use raftglass_input as typed;
 use raftglass_run::student_result::{CHECK_DIGITS, may_be_check_digits};
 use raftglass_text::cli as text;
@@ -73,13 +73,12 @@ impl Encoding {
 }
 
 impl Tally {
-    fn count(&mut self, grade: Option<&Result<Grade, String>>) {
+    fn count(&mut self, grade: Option<&Result<Grade, GradeError>>) {
         self.students += 1;
         self.graded += usize::from(matches!(grade, Some(Ok(_))));
         self.perfect += usize::from(matches!(grade, Some(Ok(grade)) if grade.is_full()));
         self.invalid += usize::from(matches!(grade, Some(Err(_))));
-        self.other_key +=
-            usize::from(matches!(grade, Some(Err(error)) if error == remarks::OTHER_KEY.as_str()));
+        self.other_key += usize::from(matches!(grade, Some(Err(GradeError::OtherKey))));
     }
 }
 
@@ -231,19 +230,17 @@ impl Table {
     }
 
     /// Returns the best grade in the students' columns of `row`, or `None` if they have no code.
-    fn grade(&self, row: &[String], assignment: &Assignment) -> Option<Result<Grade, String>> {
+    fn grade(&self, row: &[String], assignment: &Assignment) -> Option<Result<Grade, GradeError>> {
         let columns = || self.graded_columns.range(..row.len()).copied();
         let cells = || columns().map(|column| row[column].as_str());
         if columns().any(|column| self.has_wrong_check_digits(row, column)) {
-            return Some(Err(text::DAMAGED_CODE.to_string()));
+            return Some(Err(GradeError::Damaged));
         }
         // A spreadsheet writes “?” for a character that its encoding lacks.
         let is_garbled = |cell: &str| self.is_legacy() && !cell.is_ascii() || cell.contains("??");
         match assignment.best(cells())? {
             Err(_) if !cells().any(resembles_code) => None,
-            Err(error) if error == text::DAMAGED_CODE.as_str() && cells().any(is_garbled) => {
-                Some(Err(remarks::GARBLED_CODE.to_string()))
-            }
+            Err(GradeError::Damaged) if cells().any(is_garbled) => Some(Err(GradeError::Garbled)),
             grade => Some(grade),
         }
     }
@@ -345,10 +342,10 @@ fn grade_headers() -> [String; ADDED_COLUMNS] {
 }
 
 /// Returns the points, total and remark to add for a student's grade.
-fn grade_cells(grade: Option<Result<Grade, String>>, has_open_quote: bool) -> [String; ADDED_COLUMNS] {
+fn grade_cells(grade: Option<Result<Grade, GradeError>>, has_open_quote: bool) -> [String; ADDED_COLUMNS] {
     let (points, total, mut notes) = match grade {
         None => (String::new(), String::new(), vec![text::WITHOUT_CODE.to_string()]),
-        Some(Err(error)) => (String::new(), String::new(), vec![error]),
+        Some(Err(error)) => (String::new(), String::new(), vec![error.to_string()]),
         Some(Ok(grade)) => {
             (grade.points.to_string(), grade.total.to_string(), [vec![grade.remark], grade.warnings].concat())
         }
