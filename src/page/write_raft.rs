@@ -3,6 +3,7 @@
 
 mod editor;
 mod program;
+mod program_error;
 mod recorded_program;
 mod reference;
 mod remarks;

@@ -1,9 +1,10 @@
 //! Runs a student's program as the lab's servers, in the JavaScript interpreter that `write/worker.js` has loaded.
 
+use super::program_error::{Exception, ProgramError};
 use js_sys::{Reflect, global};
 use raftglass_lab::{Lines, NoAnswer};
 use raftglass_raft::ServerId;
-use raftglass_text::write_raft::{self as text, program as mistakes};
+use raftglass_text::write_raft::program as mistakes;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
@@ -32,33 +33,11 @@ extern "C" {
 
     #[wasm_bindgen(method, js_name = takePrinted)]
     fn take_printed(this: &Cluster, server: u8) -> Option<String>;
-
-    /// The exception that stopped a program (`www/write_raft/errors.js`).
-    type Exception;
-
-    #[wasm_bindgen(method, getter)]
-    fn kind(this: &Exception) -> String;
-
-    #[wasm_bindgen(method, getter)]
-    fn message(this: &Exception) -> String;
-
-    #[wasm_bindgen(method, getter)]
-    fn line(this: &Exception) -> Option<u32>;
-
-    #[wasm_bindgen(method, getter)]
-    fn handler(this: &Exception) -> Option<String>;
 }
 
 /// Returns whether this code is running in the worker that tests a student's program.
 pub fn is_test_worker() -> bool {
     Reflect::has(&global(), &"raftglassPrograms".into()).unwrap_or_default()
-}
-
-/// The error that stopped a student's program, with its line number if known.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ProgramError {
-    pub line: Option<u32>,
-    pub message: String,
 }
 
 /// A student's program in the JavaScript interpreter, with one instance for each server.
@@ -81,26 +60,10 @@ impl InterpretedProgram {
 
     /// Stores a JavaScript exception as the program's error, and converts it to the lab's error type.
     fn record_exception(&self, exception: JsValue) -> NoAnswer {
-        let exception: Exception = exception.unchecked_into();
-        let (detail, handler) = (exception.message(), exception.handler());
-        let handler = handler.as_deref();
-        let message = match &*exception.kind() {
-            "loop" => text::ENDLESS.to_string(),
-            "memory" => text::MEMORY_FULL.to_string(),
-            "clock" => mistakes::no_clock(&detail),
-            "random" => mistakes::NO_RANDOMNESS.to_string(),
-            "module" => mistakes::no_module(&detail),
-            "exit" => mistakes::EXITED.to_string(),
-            "nothing" => mistakes::returned_nothing(handler),
-            "promise" => mistakes::returned_promise(handler),
-            "value" => mistakes::returned_value(handler, &detail),
-            "silent" => text::NO_ANSWER.to_string(),
-            "lines" => mistakes::SEVERAL_LINES.to_string(),
-            "text" => mistakes::not_an_object(&detail),
-            _ => detail,
-        };
-        self.error.replace(Some(ProgramError { line: exception.line(), message: message.clone() }));
-        NoAnswer::Ended(message)
+        let error = ProgramError::from(exception.unchecked_into::<Exception>());
+        let reason = error.cause.to_no_answer();
+        self.error.replace(Some(error));
+        reason
     }
 }
 

@@ -1,10 +1,11 @@
 //! Runs a student's program as the servers of a test, and records its prints and its error.
 
-use super::program::{InterpretedProgram, ProgramError};
+use super::program::InterpretedProgram;
+use super::program_error::ProgramError;
 use raftglass_lab::{Lines, NoAnswer, Programs};
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::Micros;
-use raftglass_text::{seconds, write_raft as text};
+use raftglass_text::seconds;
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -80,26 +81,17 @@ impl RecordedProgram {
     }
 }
 
-/// Marks an endless loop and a full memory as such, so that the lab does not repeat them while shrinking.
-fn classify(reason: NoAnswer) -> NoAnswer {
-    match reason {
-        NoAnswer::Ended(message) if message == *text::ENDLESS => NoAnswer::Stuck(1),
-        NoAnswer::Ended(message) if message == *text::MEMORY_FULL => NoAnswer::Memory(128),
-        reason => reason,
-    }
-}
-
 impl Lines for RecordedProgram {
     fn start(&mut self, server: ServerId) -> Result<(), NoAnswer> {
         let started = self.interpreter.program.borrow_mut().start(server);
         self.record_prints(server);
-        started.map_err(classify)
+        started
     }
 
     fn ask(&mut self, server: ServerId, line: &str) -> Result<String, NoAnswer> {
         let answer = self.interpreter.program.borrow_mut().ask(server, line);
         self.record_prints(server);
-        answer.map_err(classify)
+        answer
     }
 
     fn stop(&mut self, server: ServerId) {

@@ -1,6 +1,6 @@
 //! Turns the findings of a run into the outcome and the remarks that the page shows.
 
-use super::program::ProgramError;
+use super::program_error::ProgramError;
 use super::recorded_program::Interpreter;
 use raftglass_lab::{Assessment, Failure, ProgramFault, Review};
 use raftglass_text::lab::{self, Findings, Status};
@@ -35,9 +35,10 @@ pub fn describe(
         None => text.to_owned(),
     };
 
-    if let Some(ProgramError { line, message }) = interpreter.take_error().filter(|_| has_failed) {
+    if let Some(ProgramError { line, cause }) = interpreter.take_error().filter(|_| has_failed) {
         result.line = line;
-        add(RemarkKind::Failure, line.map_or_else(|| message.clone(), |line| in_line(line, &message)));
+        let message = cause.message();
+        add(RemarkKind::Failure, line.map_or_else(|| message.to_owned(), |line| in_line(line, message)));
     } else if let Some(message) = &findings.failure {
         add(RemarkKind::Failure, sentence(message));
     }
