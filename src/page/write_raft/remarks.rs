@@ -13,14 +13,16 @@ use raftglass_view::write_raft::test_result::{Outcome, RemarkKind, TestResult};
 const MAX_CODE_CHARS: usize = 500;
 
 /// Sets the outcome, the remarks and the error line of `result`. `assessment` belongs to the run that
-/// `interpreter` ran last.
+/// `interpreter` ran last, and `describe_findings` describes that run.
 pub fn describe(
     result: &mut TestResult,
-    mut findings: Findings,
+    describe_findings: impl FnOnce() -> Findings,
     assessment: &Assessment<'_>,
     interpreter: &Interpreter,
 ) {
     let Assessment { failure, review, .. } = *assessment;
+    // The page does not show the trace, so its line numbers would mean nothing.
+    let mut findings = traces::with_times(review.and_then(Review::test), describe_findings);
     result.outcome = match (findings.status, failure) {
         (_, Some(Failure::Program(_))) => Outcome::ProgramError,
         (Status::Failed, _) => Outcome::Failed,
@@ -30,10 +32,6 @@ pub fn describe(
     };
     let has_failed = result.outcome.is_failure();
     let mut add = |kind, text| result.remarks.push((kind, text));
-    let with_times = |text: &str| match review.and_then(Review::test) {
-        Some(test) => traces::with_times(test, text),
-        None => text.to_owned(),
-    };
 
     if let Some(ProgramError { line, cause }) = interpreter.take_error().filter(|_| has_failed) {
         result.line = line;
@@ -56,15 +54,15 @@ pub fn describe(
         }
     }
     for (position, step) in findings.steps.iter().enumerate() {
-        let text = findings.step_line(position, &with_times(&step.with_section()));
+        let text = findings.step_line(position, &step.with_section());
         add(RemarkKind::Sentence, capitalized(&text));
     }
     if let Some((_, cause)) = &findings.cause {
-        add(RemarkKind::Sentence, sentence(&lab::cause(&with_times(cause))));
+        add(RemarkKind::Sentence, sentence(&lab::cause(cause)));
     }
     for line in findings.story_and_evidence() {
         match line.starts_with(' ') {
-            true => add(RemarkKind::StoryStep, with_times(&line)),
+            true => add(RemarkKind::StoryStep, line),
             false => add(RemarkKind::Sentence, capitalized(&line)),
         }
     }

@@ -128,9 +128,9 @@ impl Job {
         let interpreter = self.interpreter().await?;
         let run = test.run_and_judge(self.seed, Box::new(interpreter.servers(self.seed, test.servers)));
         let assessment = run.assess(false);
-        let findings = Findings::of_scenario(&run, &assessment, POLICY);
+        let findings = || Findings::of_scenario(&run, &assessment, POLICY);
         let (mut result, trace) =
-            (self.result(Outcome::Passed), self.wants_trace.then(|| findings.added_to(&run.trace)));
+            (self.result(Outcome::Passed), self.wants_trace.then(|| findings().added_to(&run.trace)));
         remarks::describe(&mut result, findings, &assessment, &interpreter);
         Some(done(result, trace, &run.steps))
     }
@@ -156,11 +156,14 @@ impl Job {
             search.reported = short.or(search.reported);
         }
         let (Recorded { run, recording, .. }, assessment) = (search.reported.as_ref()?, search.assess());
-        let mut findings = Findings::of_schedule(run, &assessment, POLICY);
-        findings.add_note(note.map(|note| note.to_string()));
-        findings.add_note(lab::straggler_note(search.straggler.map(|(_, straggler)| straggler)));
+        let findings = || {
+            let mut findings = Findings::of_schedule(run, &assessment, POLICY);
+            findings.add_note(note.map(|note| note.to_string()));
+            findings.add_note(lab::straggler_note(search.straggler.map(|(_, straggler)| straggler)));
+            findings
+        };
         let (mut result, trace) =
-            (self.result(Outcome::Passed), self.wants_trace.then(|| findings.added_to(&run.trace)));
+            (self.result(Outcome::Passed), self.wants_trace.then(|| findings().added_to(&run.trace)));
         remarks::describe(&mut result, findings, &assessment, recording);
         if assessment.needs_duplicate {
             result.remarks.push((RemarkKind::Sentence, text::NEEDS_DUPLICATE.to_string()));

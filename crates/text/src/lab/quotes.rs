@@ -73,8 +73,7 @@ fn quote(trace: &str, line: usize) -> Option<Vec<String>> {
     let message = |name| call.field(name).map(|field| shortened(field.raw));
     let (from, to) = (server("from")?, server("at").or_else(|| server("to"))?);
     let (rpc, args) = (super::shorten(call.get("rpc")?.as_str()?), message("args")?);
-    // *Write Raft* replaces this phrase with a time.
-    let place = t!("in line {line}", line);
+    let place = crate::traces::place(line);
     let request = t!("  {from} to {to} {place}: {rpc} {args}", from, to, place, rpc, args);
     let reply = message("reply").map(|reply| t!("    {to} replies {reply}", to, reply));
     Some([request].into_iter().chain(reply).collect())

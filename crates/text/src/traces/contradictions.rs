@@ -1,5 +1,6 @@
 //! Describes errors in which a server contradicts an earlier line of the trace.
 
+use super::line_times::place;
 use crate::Numbering;
 use raftglass_raft::{Decision, EntryId, Index, ServerId, VoteRefusal};
 use raftglass_trace::{Earlier, Fault, Judgement, Loss, LossKind, Test, Trace, old_vote};
@@ -18,28 +19,28 @@ pub fn loss(trace: &Trace, fault: &Fault) -> Option<(usize, String)> {
     let (Loss { line, kind }, server) = (fault.loss()?, fault.server());
     let sentence = match kind {
         LossKind::Restart => t!(
-            "{server} probably lost the entry when it restarted in line {line}. A server must save its log before it \
+            "{server} probably lost the entry when it restarted {place}. A server must save its log before it \
              replies, and restore it in a restart.",
             server,
-            line
+            place = place(line)
         ),
         LossKind::Overwrite => t!(
-            "{server} probably lost the entry with its save in line {line}, which overwrites the state that it restarted \
+            "{server} probably lost the entry with its save {place}, which overwrites the state that it restarted \
              with. A server must restore its state before its first save.",
             server,
-            line
+            place = place(line)
         ),
         LossKind::AppendEntries => t!(
-            "{server} probably deleted the entry at the AppendEntries in line {line}, which ends before it. A follower \
+            "{server} probably deleted the entry at the AppendEntries {place}, which ends before it. A follower \
              deletes entries only if they conflict with new ones.",
             server,
-            line
+            place = place(line)
         ),
         LossKind::Snapshot => t!(
-            "{server} probably deleted the entry at the InstallSnapshot in line {line}, which ends before it. A follower \
+            "{server} probably deleted the entry at the InstallSnapshot {place}, which ends before it. A follower \
              keeps the entries that follow a snapshot of its own log.",
             server,
-            line
+            place = place(line)
         ),
     };
     Some((line, trace.rename(&sentence)))
@@ -130,9 +131,9 @@ pub(super) fn only_named_entry(fault: &Fault) -> Option<(EntryId, usize)> {
 fn had_entry(earlier: &Earlier) -> String {
     let line = earlier.line;
     if earlier.was_sender {
-        t!("It sent this entry in line {line}.", line)
+        t!("It sent this entry {place}.", place = place(line))
     } else {
-        t!("It accepted this entry in line {line}.", line)
+        t!("It accepted this entry {place}.", place = place(line))
     }
 }
 
@@ -141,10 +142,10 @@ pub(super) fn earlier_line(fault: &Fault) -> Option<String> {
     match fault {
         _ if only_named_entry(fault).is_some() => None,
         Fault::Answer { vote: true, earlier, .. } | Fault::SecondVote { earlier, .. } => {
-            Some(t!("The earlier vote is in line {line}.", line = earlier.as_ref()?.line))
+            Some(t!("The earlier vote is {place}.", place = place(earlier.as_ref()?.line)))
         }
         Fault::ChangedTerm { earlier_line, .. } | Fault::ChangedEntry { earlier_line, .. } => {
-            Some(t!("The earlier request is in line {line}.", line = earlier_line))
+            Some(t!("The earlier request is {place}.", place = place(*earlier_line)))
         }
         _ => None,
     }

@@ -1,5 +1,6 @@
 //! Describes an error in a trace together with what other lines show about it.
 
+use super::line_times::place;
 use super::rule_violations;
 use crate::common::decisions::Sentence;
 use raftglass_raft::{Decision, ServerId, Term, VoteRefusal};
@@ -12,10 +13,10 @@ pub fn finding(trace: &Trace, test: &Test, event: &Event, error: &Fault) -> Sent
     {
         let [last, says] = [last, *says].map(|index| crate::Numbering::of(trace).index(index));
         let sentence = t!(
-            "{follower}'s reply in line {line} names a later index, although that request confirms its log only up to entry {last}. \
+            "{follower}'s reply {place} names a later index, although that request confirms its log only up to entry {last}. \
              {leader} then treats entry {says} as committed. Only the entries up to the end of a request may count as acknowledged.",
             follower,
-            line,
+            place = place(line),
             last,
             leader,
             says
@@ -36,9 +37,9 @@ pub fn finding(trace: &Trace, test: &Test, event: &Event, error: &Fault) -> Sent
     // A loss has a sentence of its own.
     let restart = match test.restart_before(event, error).filter(|_| error.loss().is_none()) {
         Some((server, line, true)) => {
-            t!("{server} restarted in line {line}, with an empty disk.", server, line)
+            t!("{server} restarted {place}, with an empty disk.", server, place = place(line))
         }
-        Some((server, line, false)) => t!("{server} restarted in line {line}.", server, line),
+        Some((server, line, false)) => t!("{server} restarted {place}.", server, place = place(line)),
         None => return Sentence::new(section, sentence),
     };
     Sentence::new(section, [sentence, trace.rename(&restart)].join(" "))
@@ -74,11 +75,11 @@ fn vote_for_older_log(trace: &Trace, fault: &Fault, Earlier { line, was_sender, 
     let server = fault.server();
     let shown = match was_sender {
         true => t!(
-            "{server}'s request in line {line} shows its last entry, unless it has deleted that entry since.",
+            "{server}'s request {place} shows its last entry, unless it has deleted that entry since.",
             server,
-            line
+            place = place(*line)
         ),
-        false => t!("{server} accepted its last entry in line {line}.", server, line),
+        false => t!("{server} accepted its last entry {place}.", server, place = place(*line)),
     };
     Sentence::new(section, [sentence, trace.rename(&shown)].join(" "))
 }
@@ -88,12 +89,12 @@ fn lost_log(server: ServerId, candidate: ServerId, term: Term, earlier: &Earlier
     Sentence::new(
         t!("Figure 2"),
         t!(
-            "{server} votes for {candidate} in term {term} as if it lacked an entry that it had in line {line}. It has \
+            "{server} votes for {candidate} in term {term} as if it lacked an entry that it had {place}. It has \
              probably lost its log in a restart. Otherwise its comparison of the logs is wrong.",
             server,
             candidate,
             term,
-            line = earlier.line
+            place = place(earlier.line)
         ),
     )
 }

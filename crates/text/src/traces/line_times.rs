@@ -1,29 +1,37 @@
-//! Replaces references to lines of a trace with times, for readers who never see the trace's text.
+//! Refers to an event of a trace by its line or, for readers who never see the trace's text, by its time.
 
 use crate::common::units::seconds;
 use raftglass_trace::Test;
+use std::cell::RefCell;
 
-/// Replaces each “in line 6” in a translated sentence about `test` with the time of that line's event since the
-/// start of the test, as in “at 0.432 s”.
-pub fn with_times(test: &Test, sentence: &str) -> String {
-    let pattern = t!("in line {line}", line = '\0');
-    let (before, after) = pattern.split_once('\0').unwrap_or_default();
-    let start = test.events.first().map_or(0, |event| event.time);
-    let replace = |piece: &str| {
-        let (digits, rest) = piece.split_at(piece.bytes().take_while(u8::is_ascii_digit).count());
-        let line: usize = digits.parse().ok()?;
-        let event = test.events.iter().find(|event| event.line == line)?;
-        Some(
-            t!("at {moment}", moment = seconds(event.time.saturating_sub(start)))
-                + rest.strip_prefix(after)?,
-        )
-    };
-    let mut pieces = sentence.split(before);
-    let mut text = pieces.next().unwrap_or_default().to_owned();
-    for piece in pieces {
-        text += &replace(piece).unwrap_or_else(|| [before, piece].concat());
+thread_local! {
+    /// The line of each event, with its microseconds since the start of the test. Empty outside of [`with_times`].
+    static TIMES: RefCell<Vec<(usize, u64)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Calls `describe`, whose sentences then refer to the events of `test` by their time since its start: “at 0.432 s”
+/// instead of “in line 6”.
+pub fn with_times<T>(test: Option<&Test>, describe: impl FnOnce() -> T) -> T {
+    let events = test.map_or(&[][..], |test| &test.events);
+    let start = events.first().map_or(0, |event| event.time);
+    let before =
+        TIMES.replace(events.iter().map(|event| (event.line, event.time.saturating_sub(start))).collect());
+    let sentences = describe();
+    TIMES.set(before);
+    sentences
+}
+
+/// Formats the time of the event in `line`. Returns `None` outside of [`with_times`], or if there is no such event.
+pub(super) fn time_of(line: usize) -> Option<String> {
+    TIMES.with_borrow(|times| times.iter().find(|(known, _)| *known == line).map(|(_, time)| seconds(*time)))
+}
+
+/// Returns the words that locate the event in `line`.
+pub(crate) fn place(line: usize) -> String {
+    match time_of(line) {
+        Some(moment) => t!("at {moment}", moment),
+        None => t!("in line {line}", line),
     }
-    text
 }
 
 #[cfg(test)]
@@ -33,18 +41,21 @@ mod tests {
     use raftglass_trace::Trace;
 
     #[test]
-    fn replaces_known_lines_in_each_language() {
+    fn known_lines_become_times_in_each_language() {
         let text = r#"{"t":1600000000000000,"event":"start","at":1}
             {"t":1600000000432000,"at":1,"rpc":"RequestVote","args":{"term":1,"candidateId":2,"lastLogIndex":0,"lastLogTerm":0},"reply":{"term":1,"voteGranted":true}}"#;
         let trace = Trace::read(text.as_bytes()).expect("a trace");
-        let earlier_vote =
-            |line: usize| with_times(&trace.tests[0], &t!("The earlier vote is in line {line}.", line));
-        assert_eq!(
-            [2, 9].map(earlier_vote),
-            ["The earlier vote is at 0.432 s.", "The earlier vote is in line 9."]
+        let earlier_vote = |line: usize| t!("The earlier vote is {place}.", place = place(line));
+        let timed = |line| with_times(trace.tests.first(), || earlier_vote(line));
+        assert_eq!([2, 9].map(timed), ["The earlier vote is at 0.432 s.", "The earlier vote is in line 9."]);
+        assert_eq!(earlier_vote(2), "The earlier vote is in line 2.");
+        let last_save = with_times(trace.tests.first(), || crate::traces::unsaved_state::last_save(2, false));
+        assert!(
+            last_save.starts_with("Its saved state is still the one that it had at 0.432 s."),
+            "{last_save}"
         );
         set_language(Some(chinese::catalogue()));
-        assert_eq!(earlier_vote(2), "之前的投票在 0.432 s 时。");
+        assert_eq!([timed(2), earlier_vote(2)], ["之前的投票在 0.432 s 时。", "之前的投票在第 2 行。"]);
         set_language(None);
     }
 }

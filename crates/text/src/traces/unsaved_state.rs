@@ -1,5 +1,6 @@
 //! Describes a step that depends on state that the server has not saved.
 
+use super::line_times::{place, time_of};
 use crate::Numbering;
 use raftglass_raft::{ServerId, Term};
 use raftglass_trace::DependentStep;
@@ -52,8 +53,13 @@ pub(super) fn step(numbering: Numbering, server: ServerId, term: Term, step: Dep
 pub(super) fn last_save(line: usize, is_in_handler: bool) -> String {
     if is_in_handler {
         t!(
-            "It saved during this request, in line {line}, but without the change. Check that it makes the change, and saves after it.",
-            line
+            "It saved during this request, {place}, but without the change. Check that it makes the change, and saves after it.",
+            place = place(line)
+        )
+    } else if let Some(moment) = time_of(line) {
+        t!(
+            "Its saved state is still the one that it had at {moment}. Check that it saves after every change.",
+            moment
         )
     } else {
         t!("Its saved state is still that of line {line}. Check that it saves after every change.", line)
