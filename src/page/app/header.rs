@@ -11,9 +11,9 @@ use crate::page::common::widgets::buttons::{Button, icon_button};
 use crate::page::common::widgets::icons;
 use crate::page::common::widgets::memoized_component::{Part, on_click};
 use crate::page::stage::controls::play_pause_button;
+use raftglass_text as text;
 use raftglass_text::learn::course::{CONTINUE, CONTINUE_COURSE};
 use raftglass_text::learn::introduction::SKIP;
-use raftglass_text::{self as text, Label};
 use yew::{AttrValue, Callback, Html, MouseEvent, html};
 
 #[derive(PartialEq)]
@@ -22,8 +22,8 @@ pub struct Header {
     pub modified: bool,
     /// Whether *Continue* is shown. With the panels, it takes the place of the theme's button.
     pub offers_course: bool,
-    /// The save status, in a few words.
-    pub save_status: Label,
+    /// Whether the run is saved in the browser.
+    pub is_saved: bool,
     /// Whether the toolbar is reduced: in a task or an iframe without the panels.
     pub reduced: bool,
     /// Whether a reduced toolbar has *Share*, which the author of a lesson needs.
@@ -64,6 +64,8 @@ impl Part for Header {
         let open = |dialog| Msg::Dialog(Some(dialog));
         let has_panels = self.panels_open == Some(true);
         let has_share = !self.reduced || self.keeps_share;
+        let (save_class, save_status) =
+            if self.is_saved { ("keeping saved", text::SAVED_RUN) } else { ("keeping", text::UNSAVED_RUN) };
         // The element follows its page's theme and language. A SCORM package has no language to follow.
         let follows_page = host_settings::is_in_element();
         let is_package = host_settings::get("lang").is_some_and(|tag| tag.is_empty()) && !shows_exits();
@@ -77,13 +79,13 @@ impl Part for Header {
                     { continue_button().view(on) }
                 }
                 if let Some(playing) = self.introduction {
-                    { play_pause_button("quiet bare", playing, on) }
+                    { play_pause_button("quiet bare play-pause", playing, on) }
                     { Button::new(SKIP, Msg::EndIntroduction).view(on) }
                 } else {
                     if self.modified {
                         <div class="modified" title={text::NOT_RAFT_ABOUT}>{ text::NOT_RAFT }</div>
                     }
-                    <div class={if self.save_status == text::SAVED_RUN { "keeping saved" } else { "keeping" }}>{ self.save_status }</div>
+                    <div class={save_class}>{ save_status }</div>
                     if let Some(full_page_url) = &self.full_page_url {
                         <a class="whole" href={full_page_url} target="_blank" rel="noopener">{ text::OPEN_FULL }</a>
                     }

@@ -12,7 +12,7 @@ use raftglass_embed::{Options, Persist};
 use raftglass_node::store::StorageError;
 use raftglass_run::{MemoryOnlyReason, OpenResult, Persistence, RunId};
 use raftglass_sim::{Micros, Setup};
-use raftglass_text::{self as text, Label};
+use raftglass_text as text;
 use raftglass_view::learn::introduction::with_single_candidate;
 use raftglass_view::learn::script_start::ScriptStart;
 use std::rc::Rc;
@@ -267,13 +267,5 @@ pub fn unsaved_notice(status: &Persistence) -> Option<Notice> {
         Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Failed(message))) => {
             Some(text::storage_failed(message).into())
         }
-    }
-}
-
-/// Returns the header's label for a run's save status.
-pub fn save_status_label(status: &Persistence) -> Label {
-    match status {
-        Persistence::Saved => text::SAVED_RUN,
-        Persistence::Memory(_) => text::UNSAVED_RUN,
     }
 }

@@ -14,7 +14,7 @@ use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::download;
 use raftglass_embed::{Panel, Speed};
 use raftglass_run::share::{
-    Export, Selected, SharedRun, View, to_file, to_fragment_with, to_plain_fragment, with_script,
+    Agreement, Export, Selected, SharedRun, View, to_file, to_fragment_with, to_plain_fragment, with_script,
 };
 use raftglass_run::{ImportMetadata, OpenResult};
 use raftglass_script::script::Script;
@@ -76,8 +76,8 @@ impl Ready {
 /// The banner of a run from a link or file.
 struct BannerText {
     sentence: AttrValue,
-    /// Text that states whether the replay matched the original.
-    replay: AttrValue,
+    /// Text that states whether the replay matched the original, unless the sentence includes it.
+    replay: Option<AttrValue>,
 }
 
 /// Guard for the link in the page's URL that opened the run. Dropping it removes the link from the URL, so
@@ -254,10 +254,11 @@ pub fn link_fragment(run: &RunState, branches: &[(&str, &World)], script: Option
 
 fn banner_text(session: &PageSession) -> Option<BannerText> {
     let OpenResult::Shared(agreement) = session.open_result() else { return None };
-    session.can_be_kept().then(|| BannerText {
-        sentence: text::arrived(agreement).into(),
-        replay: text::share_agreement(agreement).into(),
-    })
+    let replay = match agreement {
+        Agreement::Same | Agreement::NotStated => Some(text::share_agreement(agreement).into()),
+        Agreement::Other { .. } => None,
+    };
+    session.can_be_kept().then(|| BannerText { sentence: text::arrived(agreement).into(), replay })
 }
 
 fn current_view(run: &RunState) -> View {

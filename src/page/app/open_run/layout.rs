@@ -7,7 +7,6 @@ use crate::page::app::tools::Slot;
 use crate::page::common::browser::host_settings;
 use crate::page::common::dom::key_press::target;
 use crate::page::common::message::{Msg, Selection};
-use crate::page::common::opening;
 use crate::page::common::widgets::loading::Loading;
 use crate::page::common::widgets::memoized_component::{on_click, on_event, part};
 use crate::page::panels::dock::tabs::Tabs;
@@ -131,7 +130,7 @@ impl OpenRun {
                 && (in_lesson || !in_task && !options.embed),
             modified: self.world().setup().rules.modified(),
             offers_course: offers_course && !in_task,
-            save_status: opening::save_status_label(&self.save_status),
+            is_saved: self.save_status == Persistence::Saved,
             task_title: self.scene().and_then(|scene| scene.title.clone()),
             dark,
             introduction: self.is_introducing().then_some(self.playback.playing),

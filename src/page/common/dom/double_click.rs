@@ -3,9 +3,8 @@
 //! *Answer* turns into *Next question*, and *Partition the network* into its repair. A button that stays the same,
 //! such as *Step*, gets every click, and so does the switch between *Play* and *Pause*.
 
-use super::key_press::target;
+use super::key_press::{is_in, target};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
-use raftglass_text as text;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
@@ -20,6 +19,7 @@ struct Click {
     event: MouseEvent,
     /// The name that the clicked button had then; `None` if there was no button.
     name: Option<String>,
+    is_play_pause: bool,
 }
 
 /// Registers the listeners that discard such clicks before any control receives them.
@@ -46,7 +46,11 @@ pub fn guard() -> Option<[EventListener; 2]> {
             previous = None;
             return;
         }
-        previous = Some(Click { event: event.clone(), name: button.as_ref().and_then(name) });
+        previous = Some(Click {
+            event: event.clone(),
+            name: button.as_ref().and_then(name),
+            is_play_pause: button.as_ref().is_some_and(is_play_pause),
+        });
     });
     Some([pointer_down, click])
 }
@@ -60,9 +64,8 @@ impl Click {
     fn has_revealed(&self, button: &Element) -> bool {
         let bounds = button.get_bounding_client_rect();
         let (x, y) = (f64::from(self.event.client_x()), f64::from(self.event.client_y()));
-        let revealed = name(button);
-        revealed != self.name
-            && !(is_play_or_pause(self.name.as_deref()) && is_play_or_pause(revealed.as_deref()))
+        name(button) != self.name
+            && !(self.is_play_pause && is_play_pause(button))
             && (bounds.left()..bounds.right()).contains(&x)
             && (bounds.top()..bounds.bottom()).contains(&y)
     }
@@ -72,6 +75,6 @@ fn name(button: &Element) -> Option<String> {
     button.get_attribute("aria-label").or_else(|| button.text_content())
 }
 
-fn is_play_or_pause(name: Option<&str>) -> bool {
-    [text::PLAY, text::PAUSE].iter().any(|label| name == Some(label.as_str()))
+fn is_play_pause(button: &Element) -> bool {
+    is_in(button, ".play-pause")
 }

@@ -117,9 +117,8 @@ pub fn banner(banner_text: &BannerText, on: &Callback<Msg>) -> Html {
         <div class="notice arrived" role="status">
             <p>
                 <span>{ banner_text.sentence.clone() }</span>
-                // If the replay differed, the sentence already includes this text.
-                if !banner_text.sentence.contains(&*banner_text.replay) {
-                    <span class="replay" aria-hidden="true">{ banner_text.replay.clone() }</span>
+                if let Some(replay) = &banner_text.replay {
+                    <span class="replay" aria-hidden="true">{ replay }</span>
                 }
             </p>
             { keep.view(on) }
