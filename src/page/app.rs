@@ -34,6 +34,7 @@ use crate::page::common::message::open_request::{
     OpenRequest, OpenStepResult, Outcome, RunSource, Ticket, UrlChange,
 };
 use crate::page::common::message::{Dialog, Msg, SavedRunsStatus};
+use crate::page::common::screen::Screen;
 use crate::page::common::widgets::dialog;
 use crate::page::common::widgets::memoized_component::part;
 use course_offer::CourseOffer;
@@ -256,6 +257,8 @@ impl Component for App {
     }
 
     fn rendered(&mut self, _: &Context<App>, _: bool) {
+        let screen = self.run.as_ref().map_or(Screen::EMPTY, OpenRun::screen);
+        Screen { is_figure: self.options.embed, is_covered: self.write_page.shown, ..screen }.publish();
         let covered = self.inbox.covers_page();
         // Reopen the dialog, so that its newly loaded content gets the initial focus.
         if std::mem::take(&mut self.dialog_needs_reopen) {

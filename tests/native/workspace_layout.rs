@@ -121,3 +121,21 @@ fn imports_of_the_web_app_point_one_way() {
     assert_eq!(wrong, [""; 0]);
     assert!(checked > 500, "only {checked} imports were found");
 }
+
+#[test]
+fn the_web_app_does_not_ask_the_dom_for_its_own_state() {
+    // The browser closes a dialog by itself, and reports that a frame late.
+    let dialog = root().join("src/page/common/widgets/dialog.rs");
+    let sources = files(&root().join("src/page"));
+    let mut wrong = Vec::new();
+    for file in sources.iter().filter(|file| **file != dialog) {
+        for line in fs::read_to_string(file).expect("a source file").lines() {
+            let finds = line.contains(" find(") || line.contains("query_selector(");
+            if finds && [").is_some()", ").is_none()", "Ok(Some(_))"].iter().any(|test| line.contains(test)) {
+                wrong.push(format!("{}: {}", file.display(), line.trim()));
+            }
+        }
+    }
+    assert!(sources.contains(&dialog));
+    assert_eq!(wrong, [""; 0], "add the state to `Screen`");
+}

@@ -7,6 +7,7 @@ use crate::page::common::dom::url::shows_exits;
 use crate::page::common::languages;
 use crate::page::common::message::learn::LearnMsg;
 use crate::page::common::message::{Dialog, Msg};
+use crate::page::common::screen::Screen;
 use crate::page::common::widgets::buttons::{Button, icon_button};
 use crate::page::common::widgets::icons;
 use crate::page::common::widgets::memoized_component::{Part, on_click};
@@ -48,7 +49,9 @@ pub struct Header {
 fn preload(event: MouseEvent) {
     match target(&event) {
         Some(target) if is_in(&target, ".learn-button") => lazy::preload(Level::Lessons),
-        Some(target) if is_in(&target, ".page:not(.figure) button") => lazy::preload(Level::Panels),
+        Some(target) if is_in(&target, "button") && !Screen::current().is_figure => {
+            lazy::preload(Level::Panels)
+        }
         _ => {}
     }
 }

@@ -4,6 +4,8 @@ use crate::page::common::browser::host_settings;
 use crate::page::common::dom::key_buffer;
 use crate::page::common::dom::key_press::{self, KeyPress, has_keyboard_focus, is_field, is_in};
 use crate::page::common::message::Msg;
+use crate::page::common::screen::Screen;
+use crate::page::common::widgets::dialog;
 use crate::page::stage::action_bar;
 use gloo_events::{EventListener, EventListenerOptions};
 use raftglass_view::common::keys::{Command, command, command_with_control, command_with_shift};
@@ -84,12 +86,12 @@ fn command_of(event: &Event, press: &KeyPress) -> Option<Command> {
 
 /// Returns whether a dialog or *Write Raft* gets a key, which they do even when they have lost the focus.
 fn is_cluster_covered(press: &KeyPress) -> bool {
-    if exists("dialog[open]") {
+    if dialog::is_open() {
         return true;
     }
     // *Write Raft* has the search, too.
     let is_search = press.control && command_with_control(&press.key) == Some(Command::Palette);
-    !is_search && exists(".page.behind")
+    !is_search && Screen::current().is_covered
 }
 
 /// Returns the command that a key has, whatever has the focus.
@@ -106,7 +108,7 @@ fn shortcut(press: &KeyPress) -> Option<Command> {
 fn has_own_meaning(key: &str, focused: Option<&Element>) -> bool {
     match key {
         // A playable figure is part of a text, which the reader scrolls.
-        " " if exists(".playable:not(.with-panels)") && !host_settings::is_in_slide() => true,
+        " " if Screen::current().has_only_buttons() && !host_settings::is_in_slide() => true,
         // A button that was clicked keeps the focus, but Space should then play or pause, and not press it again.
         " " => is_within(focused, "button, summary") && focused.is_some_and(has_keyboard_focus),
         "ArrowLeft" | "ArrowRight" => is_within(focused, "input, .log-scroller"),
@@ -130,10 +132,4 @@ fn blur(field: &Element) {
     if let Some(field) = field.dyn_ref::<HtmlElement>() {
         field.blur().ok();
     }
-}
-
-/// Returns whether any element matches `selector`.
-fn exists(selector: &str) -> bool {
-    let document = web_sys::window().and_then(|window| window.document());
-    document.is_some_and(|document| matches!(document.query_selector(selector), Ok(Some(_))))
 }

@@ -9,6 +9,7 @@ use crate::page::common::browser;
 use crate::page::common::dom::key_buffer;
 use crate::page::common::message::notice::Notice;
 use crate::page::common::message::{Dialog, Msg};
+use crate::page::common::screen::Screen;
 use crate::page::common::widgets::loading::Loading;
 use gloo_events::EventListener;
 use raftglass_text as text;
@@ -18,12 +19,6 @@ use yew::Context;
 /// loaded. The ring is rendered once its container has been measured, which can take several frames on a busy
 /// machine.
 const MAX_WAIT_FRAMES: usize = 30;
-
-/// Returns whether the ring of servers is in the DOM.
-fn has_ring() -> bool {
-    let document = web_sys::window().and_then(|window| window.document());
-    document.is_some_and(|document| matches!(document.query_selector("[data-server]"), Ok(Some(_))))
-}
 
 pub(super) fn level_of_dialog(dialog: Dialog) -> Level {
     if dialog == Dialog::Learn { Level::Lessons } else { Level::Panels }
@@ -71,7 +66,7 @@ impl App {
             Box::pin(async move {
                 for _ in 0..frames {
                     browser::wait_for_paint().await;
-                    if has_ring() {
+                    if Screen::current().has_servers {
                         break;
                     }
                 }

@@ -94,7 +94,9 @@ impl Tools for LessonTools {
                 }
                 return is_handled;
             }
-            RunEvent::Key(command) if card_keys::handle_key(command) => return true,
+            RunEvent::Key(command) if card_keys::handle_key(command, self.card.keys(&self.learning)) => {
+                return true;
+            }
             RunEvent::Key(_) => self.notify_host(context),
             RunEvent::Message(msg) => return self.handle_message(context, msg),
             RunEvent::Changed => {
@@ -104,7 +106,7 @@ impl Tools for LessonTools {
             }
             RunEvent::Paint => {
                 self.board.after_render();
-                self.host.watch_height();
+                self.host.watch_height(&self.learning);
                 self.picture.set(has_only_buttons);
                 self.card.after_render(&self.learning, run.playback.playing);
                 card_keys::after_render();
@@ -139,6 +141,10 @@ impl Tools for LessonTools {
 
     fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay {
         self.stage.overlay(ring, selection, on)
+    }
+
+    fn has_card(&self) -> bool {
+        self.stage.has_card()
     }
 
     fn repeats_status(&self, origin: Origin, world: &World, ring: &Ring) -> bool {

@@ -130,6 +130,10 @@ impl Tools for PanelTools {
         self.lessons.overlay(ring, selection, on)
     }
 
+    fn has_card(&self) -> bool {
+        self.lessons.has_card()
+    }
+
     fn repeats_status(&self, origin: Origin, world: &World, ring: &Ring) -> bool {
         self.lessons.repeats_status(origin, world, ring)
     }

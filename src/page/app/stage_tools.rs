@@ -114,6 +114,10 @@ impl Tools for StageTools {
         self.network.overlay(ring, selection, on)
     }
 
+    fn has_card(&self) -> bool {
+        self.card.is_open()
+    }
+
     fn repeats_status(&self, origin: Origin, world: &World, ring: &Ring) -> bool {
         self.service.repeats_status(origin, world, ring)
     }

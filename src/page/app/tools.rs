@@ -40,6 +40,9 @@ pub trait Tools: Any {
     /// Returns whether a client's card shows the same as the status line of the request `origin`.
     fn repeats_status(&self, origin: Origin, world: &World, ring: &Ring) -> bool;
 
+    /// Returns whether the selection has a card on the stage.
+    fn has_card(&self) -> bool;
+
     /// Returns the message of the action on `subject` that has this shortcut, if any.
     fn action_for_key(
         &self,

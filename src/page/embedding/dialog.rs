@@ -2,7 +2,7 @@
 
 mod preview;
 
-use crate::page::common::dom::query::find;
+use crate::page::common::dom::single_file;
 use crate::page::common::dom::url;
 use crate::page::common::message::Msg;
 use crate::page::common::message::tools::EmbedMsg;
@@ -47,7 +47,7 @@ impl EmbeddingTool {
         let site = site();
         let address = format!("{}?{}", site.page, settings.preview());
         // The single file has no `embed.js` beside it, and makes no requests, not even for a preview.
-        let is_single_file = find(":root[data-single-file]").is_some();
+        let is_single_file = single_file::is_active();
         let mut contents = vec![(EmbeddedContent::Cluster, text::CLUSTER), (EmbeddedContent::Run, text::RUN)];
         contents.extend(settings.source.has_script().then_some((EmbeddedContent::Script, text::SCRIPT)));
         let mut forms =

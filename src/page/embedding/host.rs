@@ -132,9 +132,9 @@ impl Host {
     }
 
     /// Starts automatic resizing of the iframe, once the cluster is rendered.
-    pub fn watch_height(&mut self) {
+    pub fn watch_height(&mut self, learning: &Learning) {
         if let Some(channel) = &self.channel {
-            self.height.watch(channel);
+            self.height.watch(channel, learning.playable().map_or(0, |figure| figure.buttons.len()));
         }
     }
 }

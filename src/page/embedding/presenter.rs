@@ -5,12 +5,12 @@
 //! The URL's `present` follows it, for a reload.
 
 use crate::page::common::dom::key_press::{KeyPress, has_keyboard_focus, is_field, is_in, target};
-use crate::page::common::dom::query::find;
 use crate::page::common::dom::url;
 use crate::page::common::message::Msg;
 use crate::page::common::message::timeline::TimelineMsg;
 use crate::page::common::message::tools::PresenterMsg;
 use crate::page::common::run_state::RunState;
+use crate::page::common::screen::Screen;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::embedding::slide_keys;
 use crate::page::timeline::Timeline;
@@ -68,17 +68,19 @@ thread_local! {
     /// Whether the URL's `present` option has been applied. It counts only for the first run that the page
     /// opens.
     static URL_OPTION_APPLIED: Cell<bool> = const { Cell::new(false) };
+    /// Whether presenter mode is on. It outlasts the open run.
+    static IS_PRESENTING: Cell<bool> = const { Cell::new(false) };
 }
 
 impl Presenter {
     pub fn new(run: &RunState) -> Presenter {
         let is_requested = !URL_OPTION_APPLIED.replace(true) && url::options().present;
         // The run may belong to another history entry, whose URL is from before the mode has changed.
-        set_presenting(is_requested || is_presenting());
+        set_presenting(is_requested || IS_PRESENTING.get());
         let page_keys = Rc::default();
         Presenter {
             exhausted_at: None,
-            enabled: is_presenting(),
+            enabled: IS_PRESENTING.get(),
             blank: false,
             seeking: None,
             history: PresenterHistory::default(),
@@ -230,11 +232,8 @@ fn root() -> Option<Element> {
     document()?.document_element()
 }
 
-fn is_presenting() -> bool {
-    root().is_some_and(|root| root.has_attribute(PRESENTING_ATTRIBUTE))
-}
-
 fn set_presenting(enabled: bool) {
+    IS_PRESENTING.set(enabled);
     if let Some(root) = root() {
         root.toggle_attribute_with_force(PRESENTING_ATTRIBUTE, enabled).ok();
     }
@@ -288,7 +287,7 @@ fn command_for_key(event: &Event, pressed: &KeyPress, page_keys: PageKeys) -> Op
     let target = target(event);
     let within = |selector: &str| target.as_ref().is_some_and(|target| is_in(target, selector));
     let steps_lesson = pressed.key == "PageDown" && page_keys.down || pressed.key == "PageUp" && page_keys.up;
-    if !is_presenting() && (!steps_lesson || within(".dock, .strip") || find(".page.behind").is_some()) {
+    if !IS_PRESENTING.get() && (!steps_lesson || within(".dock, .strip") || Screen::current().is_covered) {
         return None;
     }
     // Enter activates a button, and arrow keys move sliders and the timeline.

@@ -2,7 +2,7 @@
 
 use crate::page::common::browser::host_settings;
 use crate::page::common::dom::key_press::{self, KeyPress, is_in};
-use crate::page::common::dom::query::find;
+use crate::page::common::screen::Screen;
 use gloo_events::{EventListener, EventListenerOptions};
 use web_sys::Window;
 
@@ -16,7 +16,7 @@ pub fn listen(window: &Window, scroll: impl Fn(&str) + 'static) -> EventListener
         }
         let is_in_control = key_press::target(event)
             .is_some_and(|target| is_in(&target, "button, summary, input, select, textarea, dialog"));
-        if !is_in_control && find(".playable:not(.with-panels)").is_some() {
+        if !is_in_control && Screen::current().has_only_buttons() {
             event.prevent_default();
             scroll(if press.shift { "up" } else { "down" });
         }

@@ -3,7 +3,7 @@
 
 use crate::page::common::browser::host_settings;
 use crate::page::common::dom::key_press::{KeyPress, has_keyboard_focus, is_field, is_in, target};
-use crate::page::common::dom::query::find;
+use crate::page::common::screen::Screen;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use web_sys::{Event, Window};
 
@@ -23,7 +23,7 @@ pub fn of_event(event: &Event) -> Option<&'static str> {
         _ if is_in(&target, "dialog[open], .menu, textarea, [contenteditable]") => true,
         "PageDown" | "PageUp" => false,
         _ if is_field(&target) => true,
-        "Escape" => find(".stage-card").is_some(),
+        "Escape" => Screen::current().has_card,
         _ => is_in(&target, "input, [role=slider], .logs") && has_keyboard_focus(&target),
     };
     (!is_needed).then_some(key)

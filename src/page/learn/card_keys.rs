@@ -18,27 +18,38 @@ thread_local! {
     static ENTER_IS_PENDING: Cell<bool> = const { Cell::new(false) };
 }
 
+/// The keys that a task's card needs, apart from Enter for an enabled primary button.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum CardKeys {
+    None,
+    /// A lesson's question takes the digits.
+    Digits,
+    /// A card that hides the cluster takes all keys.
+    All,
+    /// Like `All`, for an exam question whose primary button is enabled by choosing an answer.
+    AllBeforeAnswer,
+}
+
 /// Returns the first element that matches `selector`.
 pub fn find(selector: &str) -> Option<HtmlElement> {
     window()?.document()?.query_selector(selector).ok()??.dyn_into().ok()
 }
 
 /// Applies a shortcut to the open card. Returns `false` if the shortcut is meant for the cluster.
-pub fn handle_key(command: Command) -> bool {
+pub fn handle_key(command: Command, keys: CardKeys) -> bool {
     match command {
         Command::Continue if press(PRIMARY_BUTTON) => true,
         // On a busy page, the choice that enables the button may not be rendered yet.
-        Command::Continue if find(".lesson-go .main").is_some() => {
+        Command::Continue if keys == CardKeys::AllBeforeAnswer => {
             ENTER_IS_PENDING.set(true);
             true
         }
-        Command::SelectServer(digit) if find(".choices > li > button:enabled").is_some() => {
+        Command::SelectServer(digit) if keys != CardKeys::None => {
             press(&format!(".choices > li:nth-child({digit}) > button"));
             true
         }
         Command::Present | Command::Deselect => false,
-        // A hidden cluster is not controlled by keys.
-        _ => find(".lesson-card.exercise").is_some(),
+        _ => matches!(keys, CardKeys::All | CardKeys::AllBeforeAnswer),
     }
 }
 
@@ -51,7 +62,9 @@ pub fn after_render() {
 
 /// Clicks the first element that matches `selector`. Returns `false` if there is none.
 fn press(selector: &str) -> bool {
-    find(selector).inspect(HtmlElement::click).is_some()
+    let Some(button) = find(selector) else { return false };
+    button.click();
+    true
 }
 
 /// Returns the card's key handler, which sends Enter to [`handle_key`] unless a focused control needs it.

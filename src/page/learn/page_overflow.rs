@@ -5,6 +5,7 @@
 
 use crate::page::common::dom::measure::{SCENE, SCENE_FRAME, SizeObserver, scene_overflow};
 use crate::page::common::dom::query::{find, set_style};
+use crate::page::common::screen::Screen;
 use yew::Callback;
 
 #[derive(Default)]
@@ -33,7 +34,7 @@ impl Drop for PageOverflow {
 fn extend(pixels: u32) {
     find("#app .page").inspect(|page| set_style(page, "--overflow", &format!("{pixels}px")));
     // A scrollbar that came and went would move the cluster, and change the text's height again.
-    if pixels > 0 && find(".page.figure").is_none() {
+    if pixels > 0 && !Screen::current().is_figure {
         find("html").inspect(|root| set_style(root, "overflow-y", "scroll"));
     }
 }

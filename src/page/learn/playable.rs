@@ -5,6 +5,7 @@ use crate::page::common::dom::query::{find, focus, focused};
 use crate::page::common::dom::url::options;
 use crate::page::common::message::learn::TaskMsg;
 use crate::page::common::message::{Msg, exits};
+use crate::page::common::screen::Screen;
 use crate::page::common::widgets::buttons::icon_button;
 use crate::page::common::widgets::citation::citation;
 use crate::page::common::widgets::icons;
@@ -151,7 +152,7 @@ pub struct InertPicture {
 impl InertPicture {
     /// Updates the rendered page. In a new run, also returns the focus to the control that has opened it.
     pub fn set(&mut self, is_inert: bool) {
-        if is_inert == self.is_inert || is_inert && find(".figure-bar").is_none() {
+        if is_inert == self.is_inert || is_inert && !Screen::current().is_playable {
             return;
         }
         self.is_inert = is_inert;

@@ -5,6 +5,8 @@
 use super::card_focus::scroll_card_to;
 use crate::page::common::dom::measure::viewport_bounds;
 use crate::page::common::dom::query::find;
+use crate::page::common::screen::Screen;
+use raftglass_view::learn::challenge::ChallengeView;
 use raftglass_view::learn::learning::Learning;
 use web_sys::window;
 
@@ -48,17 +50,19 @@ impl StepScrolling {
         let before = self.shown.replace(subject);
         let is_new = before != Some(subject);
         let waits = !is_playing && matches!(subject, Subject::Step(_) | Subject::Move);
+        let screen = Screen::current();
         // With the panels, the reader may have scrolled to one of them.
-        if !(is_new || waits) || find(".page.with-panels").is_some() {
+        if !(is_new || waits) || screen.panels.is_some() {
             return;
         }
-        let is_untouched = self.opening_position == scroll_position() && find(".stage-card").is_none();
+        let is_untouched = self.opening_position == scroll_position() && !screen.has_card;
         let is_opening = before.is_none() || is_untouched;
         if is_new {
+            let has_obstacle = learning.challenge().is_some_and(ChallengeView::has_obstacle);
             scroll_to_each(match subject {
                 Subject::Step(_) if before.is_some() => &[".head", ".stage", BUTTONS, ".lesson-says > *"],
                 // A pause shows why playing on is futile, and the way back.
-                Subject::Move if before.is_some() && find(OBSTACLE).is_some() => &[BUTTONS, OBSTACLE],
+                Subject::Move if before.is_some() && has_obstacle => &[BUTTONS, OBSTACLE],
                 Subject::Move if before.is_some() => &[],
                 Subject::Ring if before == Some(Subject::Move) => &[".stage"],
                 Subject::Result => &[BUTTONS, ".closing-note", ".goals + div", ".lesson-says .verdict"],
@@ -66,7 +70,7 @@ impl StepScrolling {
             });
         }
         // A figure grows with its text.
-        if waits && find(".page.figure").is_none() {
+        if waits && !screen.is_figure {
             match subject {
                 Subject::Step(_) => self.follow(BUTTONS, &[BUTTONS, ".lesson-says > *", ".stage-card"]),
                 // The logs get their height only after the first render.

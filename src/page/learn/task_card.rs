@@ -1,6 +1,7 @@
 //! The card of the open task, with the state that only the page needs: the focus, and an exam question's form.
 
 use super::card_focus::{CardFocus, Scroll};
+use super::card_keys::CardKeys;
 use super::page_overflow::PageOverflow;
 use super::practice::question::{QuestionTask, QuestionView};
 use super::practice::question_code::QuestionCode;
@@ -16,7 +17,8 @@ use raftglass_text::panels::scripts;
 use raftglass_view::embedding::presenter_keys::Press;
 use raftglass_view::learn::challenge::ChallengeView;
 use raftglass_view::learn::learning::Learning;
-use raftglass_view::learn::step::StepView;
+use raftglass_view::learn::step::{StepContent, StepView};
+use raftglass_view::learn::task::TaskKind;
 use yew::{Callback, Html};
 
 #[derive(Default)]
@@ -66,6 +68,29 @@ impl CardState {
             (Press::Next, _) => shows_exits().then_some(TaskMsg::Reveal(true)),
             (Press::Back, view) => view.is_revealed.then_some(TaskMsg::Reveal(false)),
             _ => None,
+        }
+    }
+
+    /// Returns the keys that the card needs.
+    pub fn keys(&self, learning: &Learning) -> CardKeys {
+        if let Some(QuestionTask { view, .. }) = &self.question {
+            return match (&view.result, &view.answer) {
+                (Some(_), _) => CardKeys::All,
+                _ if view.posed.is_demonstration => CardKeys::None,
+                (None, None) => CardKeys::AllBeforeAnswer,
+                (None, Some(_)) => CardKeys::All,
+            };
+        }
+        if learning.kind() == Some(TaskKind::Rules) {
+            return CardKeys::All;
+        }
+        match learning.shown_step() {
+            Some(StepView { content: StepContent::Question { answers, .. }, revisited: false, .. })
+                if !answers.is_empty() =>
+            {
+                CardKeys::Digits
+            }
+            _ => CardKeys::None,
         }
     }
 

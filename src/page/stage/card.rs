@@ -14,6 +14,7 @@ use crate::page::common::dom::key_press::is_in;
 use crate::page::common::dom::query::{find, focus, focus_without_scrolling, focused, scroll_to};
 use crate::page::common::message::{Msg, Selection};
 use crate::page::common::run_state::RunState;
+use crate::page::common::screen::Screen;
 use crate::page::common::widgets::buttons::{Button, action_row, button_row, close_button};
 use crate::page::common::widgets::why;
 use raftglass_embed::Panel;
@@ -38,6 +39,10 @@ impl SelectionCard {
     pub fn refresh(&mut self, run: &RunState, selection: Selection) {
         self.selection = selection;
         self.selected.refresh(run, selection);
+    }
+
+    pub fn is_open(&self) -> bool {
+        !matches!(self.selected.content, InspectorContent::Nothing)
     }
 
     /// Renders the card. A lesson's `prompted` action replaces the others, and a challenge adds the rare ones.
@@ -121,7 +126,8 @@ fn on_stage(selection: Selection) -> Option<Element> {
 
 /// Returns whether a challenge has the whole page, which may then be longer than the window.
 fn is_challenge_page() -> bool {
-    find(".page.challenge:not(.with-panels, .figure)").is_some()
+    let screen = Screen::current();
+    screen.is_challenge && screen.panels.is_none() && !screen.is_figure
 }
 
 /// Moves the focus. In a challenge that must not scroll, because the ring could leave the window.

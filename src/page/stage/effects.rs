@@ -3,6 +3,7 @@
 
 use crate::page::common::dom::query::find;
 use crate::page::common::run_state::RunState;
+use crate::page::common::screen::Screen;
 use crate::page::stage::logs::entry_element_id;
 use gloo_timers::callback::Timeout;
 use raftglass_raft::{Decision, Index, ServerId};
@@ -37,7 +38,7 @@ impl Effects {
         let world = run.session.world();
         let seen = self.seen;
         // The servers are rendered once the stage has been measured.
-        if seen == world.notification_count() || seen == 0 && find("[data-server]").is_none() {
+        if seen == world.notification_count() || seen == 0 && !Screen::current().has_servers {
             return;
         }
         self.seen = world.notification_count();

@@ -3,6 +3,7 @@
 use crate::page::common::dom::{fetch, site_file};
 use gloo_events::EventListener;
 use raftglass_text::{self as text, Language, write_raft};
+use std::cell::Cell;
 use web_sys::window;
 use yew::{Callback, Html, InputEvent, NodeRef, html};
 
@@ -11,15 +12,18 @@ const SCRIPT: &str = "write/editor.js";
 /// editor, because it indents.
 const ESCAPE_TARGETS: &str = ".workbench > .tabs [aria-pressed=true], .workbench-pane .main";
 
+thread_local! {
+    static IS_SCRIPT_REQUESTED: Cell<bool> = const { Cell::new(false) };
+}
+
 /// Loads the editor's script, once.
 pub fn load_script() {
     let Some(document) = window().and_then(|window| window.document()) else { return };
-    let url = site_file::url(SCRIPT);
-    if matches!(document.query_selector(&format!("script[src=\"{url}\"]")), Ok(Some(_))) {
+    if IS_SCRIPT_REQUESTED.replace(true) {
         return;
     }
     let Ok(script) = document.create_element("script") else { return };
-    for (name, value) in [("type", "module"), ("src", &url)] {
+    for (name, value) in [("type", "module"), ("src", &site_file::url(SCRIPT))] {
         script.set_attribute(name, value).ok();
     }
     EventListener::once(&script, "error", |_| site_file::report_failure()).forget();

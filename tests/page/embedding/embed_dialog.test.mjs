@@ -117,11 +117,12 @@ test("the dialog warns about a local URL, and a hosted single file offers no ele
   // The test's server answers for this name; the browser makes no request for it.
   const hosted = "https://127.0.0.1.example";
   await context.route(`${hosted}/**`, async (route) => {
-    await route.fulfill({ response: await route.fetch({ url: route.request().url().replace(hosted, new URL(url).origin) }) });
+    const response = await route.fetch({ url: route.request().url().replace(hosted, new URL(url).origin) });
+    // The server's policy forbids the single file's inline scripts.
+    await route.fulfill({ response, headers: { "content-type": response.headers()["content-type"] } });
   });
-  await page.goto(url.replace(new URL(url).origin, hosted));
+  await page.goto(new URL("raftglass.html?paused", url.replace(new URL(url).origin, hosted)).href);
   await bootState(page, "running");
-  await page.locator("html").evaluate((root) => root.toggleAttribute("data-single-file"));
   const dialog = await openDialog(page);
   assert.deepEqual(await dialog.getByRole("radiogroup", { name: "Copy as" }).locator("label").allInnerTexts(), ["iframe", "link"]);
   assert.equal(await dialog.getByText(LOCAL_WARNING).or(dialog.locator("iframe")).count(), 0);

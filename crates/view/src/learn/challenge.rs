@@ -253,4 +253,12 @@ impl ChallengeView {
     pub fn is_dead_end(&self) -> bool {
         self.has_wrong_rule && self.blocker.is_some()
     }
+
+    /// Returns whether playing on from here cannot reach the goal.
+    #[must_use]
+    pub fn has_obstacle(&self) -> bool {
+        self.judgement.begins_otherwise
+            || self.judgement.forbidden.is_some()
+            || self.blocker.as_ref().is_some_and(|(blocker, _)| blocker.is_final())
+    }
 }

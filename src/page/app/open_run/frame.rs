@@ -190,10 +190,11 @@ impl OpenRun {
             (panels.update_resize_handles)(&page);
         }
         // A panel has its height only once it is loaded.
-        if let Some(panel) =
-            self.revealed_panel.take_if(|_| self.level >= Level::Panels).filter(|_| !docks_are_beside_stage())
+        if let Some(panel) = self.revealed_panel.take_if(|_| self.level >= Level::Panels)
+            && !self.is_embedded
+            && !docks_are_beside_stage()
         {
-            find(&format!(".page:not(.figure) .shows-{}", panel.name())).inspect(scroll_to);
+            find(&format!(".page .shows-{}", panel.name())).inspect(scroll_to);
         }
     }
 

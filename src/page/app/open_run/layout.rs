@@ -7,6 +7,7 @@ use crate::page::app::tools::Slot;
 use crate::page::common::browser::host_settings;
 use crate::page::common::dom::key_press::target;
 use crate::page::common::message::{Msg, Selection};
+use crate::page::common::screen::Screen;
 use crate::page::common::widgets::loading::Loading;
 use crate::page::common::widgets::memoized_component::{on_click, on_event, part};
 use crate::page::panels::dock::tabs::Tabs;
@@ -104,6 +105,22 @@ impl OpenRun {
         }
     }
 
+    /// Summarizes what [`OpenRun::view`] renders.
+    pub fn screen(&self) -> Screen {
+        Screen {
+            panels: self.shows_panels().then_some(self.layout),
+            is_challenge: self.is_in_challenge(),
+            is_playable: self.is_playable(),
+            has_servers: !self.ring.servers.is_empty(),
+            has_card: self.reason().is_some() || self.tools.as_ref().is_some_and(|tools| tools.has_card()),
+            ..Screen::EMPTY
+        }
+    }
+
+    fn is_in_challenge(&self) -> bool {
+        self.scene().is_some_and(|scene| !scene.is_lesson())
+    }
+
     fn is_playable(&self) -> bool {
         self.scene().is_some_and(|scene| scene.is_playable)
     }
@@ -197,7 +214,7 @@ impl OpenRun {
 
     /// Returns the bar's actions. The faults of a challenge need a chosen target, so they are in its cards.
     fn action_bar(&self, has_faults: bool) -> ActionBar {
-        let in_challenge = self.scene().is_some_and(|scene| !scene.is_lesson());
+        let in_challenge = self.is_in_challenge();
         let mut buttons = actions::bar_buttons(self.world(), &self.forbidden);
         buttons.retain(|BarButton { offer, .. }| {
             let is_offered = match &offer.effect {

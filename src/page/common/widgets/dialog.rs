@@ -2,7 +2,7 @@
 
 use super::buttons::close_button;
 use super::memoized_component::on_event;
-use crate::page::common::dom::query::host_has_focus;
+use crate::page::common::dom::query::{find, host_has_focus};
 use crate::page::common::message::Msg;
 use raftglass_text::Label;
 use wasm_bindgen::JsCast as _;
@@ -36,13 +36,15 @@ pub fn open(root: &Element) {
     }
 }
 
+/// Returns whether a dialog is open. Only the browser knows that, because it reports Escape a frame late.
+pub fn is_open() -> bool {
+    find("dialog[open]").is_some()
+}
+
 /// Returns whether the browser has closed a dialog, for example on Escape, and the page has not shown another
 /// one since.
 pub fn is_dismissed() -> bool {
-    let document = web_sys::window().and_then(|window| window.document());
-    document.is_some_and(|document| {
-        matches!(document.query_selector("dialog[data-seen]:not([open])"), Ok(Some(_)))
-    })
+    find("dialog[data-seen]:not([open])").is_some()
 }
 
 /// Returns the handler of a dialog's `close` event, which sends the message that `closed` returns. Browsers

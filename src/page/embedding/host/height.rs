@@ -6,7 +6,9 @@
 use super::channel::{Channel, object};
 use crate::page::common::dom::measure::{SCENE, SCENE_FRAME, SizeObserver, scene_overflow};
 use crate::page::common::dom::query::{find, set_style};
+use crate::page::common::screen::Screen;
 use crate::page::embedding::attention;
+use raftglass_embed::{Dock, Panel};
 use serde::Serialize;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -25,13 +27,20 @@ const NARROW_PANELS_MIN_HEIGHT: f64 = 800.0;
 /// The height that a dock below the stage adds, in CSS pixels.
 const DOCK_HEIGHT: f64 = 240.0;
 
+/// Maximum number of buttons that a playable figure shows at its base height.
+const MAX_BUTTONS_IN_SIGHT: usize = 3;
+
 /// Returns the height of a figure of this width, in CSS pixels. Must match `www/embedding/fit.js`.
 fn figure_height(width: f64, is_playable: bool) -> f64 {
     if width < 590.0 && !is_playable { 700.0 } else { (width * 0.46).clamp(580.0, 1_200.0).round() }
 }
 
 #[derive(Default)]
-pub struct AutoHeight(Vec<SizeObserver>);
+pub struct AutoHeight {
+    observers: Vec<SizeObserver>,
+    /// The number of a playable figure's buttons; shared with the observers.
+    buttons: Rc<Cell<usize>>,
+}
 
 thread_local! {
     /// The width and base height for which the last height was requested. It outlasts the open run.
@@ -45,29 +54,34 @@ struct Size {
 
 impl AutoHeight {
     /// Observes the size of the stage, and requests a new iframe height from the host page
-    /// whenever the preferred one changes. Does nothing until the cluster is rendered.
-    pub fn watch(&mut self, channel: &Rc<Channel>) {
-        if !self.0.is_empty() {
+    /// whenever the preferred one changes. Does nothing until the cluster is rendered. `buttons` is the number
+    /// of a playable figure's buttons.
+    pub fn watch(&mut self, channel: &Rc<Channel>, buttons: usize) {
+        self.buttons.set(buttons);
+        if !self.observers.is_empty() {
             return;
         }
         let Some(window) = web_sys::window() else { return };
-        let channel = channel.clone();
-        let update = Callback::from(move |()| request_height(&channel, &window));
+        let (channel, buttons) = (channel.clone(), self.buttons.clone());
+        let update = Callback::from(move |()| request_height(&channel, &window, buttons.get()));
         let observe = |selector| SizeObserver::new(&find(selector)?, update.reform(|_| ()));
-        self.0 = [SCENE, SCENE_FRAME, ".figure-bar"].into_iter().filter_map(observe).collect();
+        self.observers = [SCENE, SCENE_FRAME, ".figure-bar"].into_iter().filter_map(observe).collect();
         attention::on_change(update);
     }
 }
 
 /// Requests a new iframe height from the host page, unless it is unchanged.
-fn request_height(channel: &Channel, window: &Window) {
+fn request_height(channel: &Channel, window: &Window, buttons: usize) {
     let Some(width) = window.inner_width().ok().and_then(|width| width.as_f64()) else { return };
     let is_narrow = width < WIDE_LAYOUT_MIN_WIDTH;
-    let docks = [(".page .bottom:not(.shows-logs)", true), (".page .side", is_narrow)];
-    let below = docks.iter().filter(|(dock, is_below)| *is_below && find(dock).is_some()).count();
-    let figure_bar = find(".playable:not(.with-panels) > .figure-bar");
-    let mut requested = figure_height(width, figure_bar.is_some()) + DOCK_HEIGHT * below as f64;
-    if is_narrow && find(".page .dock").is_some() {
+    let screen = Screen::current();
+    let front = |dock| screen.panels?.front(dock);
+    let (bottom, side) = (front(Dock::Bottom), front(Dock::Side));
+    // The logs are on the stage, so a dock with them in front is closed.
+    let below =
+        u8::from(bottom.is_some_and(|panel| panel != Panel::Logs)) + u8::from(is_narrow && side.is_some());
+    let mut requested = figure_height(width, screen.has_only_buttons()) + DOCK_HEIGHT * f64::from(below);
+    if is_narrow && (bottom.is_some() || side.is_some()) {
         requested = requested.max(NARROW_PANELS_MIN_HEIGHT);
     }
     // The cast is safe after clamping: no frame is that high.
@@ -83,12 +97,13 @@ fn request_height(channel: &Channel, window: &Window) {
         // A host with a fixed height has ignored the last request.
         let height = window.inner_height().ok().and_then(|height| height.as_f64()).unwrap_or_default();
         let is_resizable = (height - f64::from(requested)).abs() <= 1.0;
-        let needed = match figure_bar {
-            Some(_) => page.scroll_height().unsigned_abs(),
-            None => base + scene_overflow(),
+        let needed = if screen.has_only_buttons() {
+            page.scroll_height().unsigned_abs()
+        } else {
+            base + scene_overflow()
         };
         // A figure with many buttons cannot wait for a press, because some of them would be out of view.
-        let may_grow = attention::may_grow() || find(".verbs > :nth-child(4)").is_some();
+        let may_grow = attention::may_grow() || buttons > MAX_BUTTONS_IN_SIGHT;
         let must_grow = needed > requested + 1 && is_resizable;
         page.toggle_attribute_with_force("data-will-grow", must_grow && !may_grow).ok();
         if must_grow && may_grow {

@@ -5,6 +5,8 @@ use super::multi_run_statistics::QuestionForm;
 use super::rules_view::{Mode, RulesPart, RulesView};
 use super::worker::Workers;
 use crate::page::common::browser::{storage_change, yield_now};
+use crate::page::common::dom::key_press::is_in;
+use crate::page::common::dom::query::focused;
 use crate::page::common::message::Msg;
 use crate::page::common::message::panels::QuestionMsg;
 pub use crate::page::common::message::panels::RulesMsg;
@@ -336,7 +338,7 @@ fn move_focus(focused: &'static str, shown: &'static str) {
 
 /// Moves the focus to the search's last button after rendering, if one of the search's buttons has it now.
 fn keep_focus() {
-    if find(".rules-found ~ button:focus").is_some() {
+    if focused().is_some_and(|element| is_in(&element, ".rules-found ~ button")) {
         move_focus(LAST_SEARCH_BUTTON, LAST_SEARCH_BUTTON);
     }
 }

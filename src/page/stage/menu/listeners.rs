@@ -37,10 +37,7 @@ pub fn listen(on: &Callback<Msg>) -> Option<[EventListener; 6]> {
     Some([
         listener("contextmenu", |event, on, _| open_by_pointer(event, on)),
         listener("keydown", |event, on, _| open_by_key(event, on)),
-        listener("pointerdown", |event, on, press| {
-            close_if_outside(event, on);
-            press.begin(event, on);
-        }),
+        listener("pointerdown", |event, on, press| press.begin(event, on)),
         listener("pointermove", |event, _, press| press.cancel_if_moved(event)),
         listener("pointerup", |_, _, press| press.cancel()),
         listener("pointercancel", |_, _, press| press.cancel()),
@@ -138,9 +135,12 @@ fn open_by_key(event: &Event, on: &Callback<Msg>) {
     }
 }
 
-fn close_if_outside(event: &Event, on: &Callback<Msg>) {
-    let open = find(".menu").is_some();
-    if open && target(event).is_none_or(|target| !is_in(&target, ".menu")) {
-        on.emit(MenuMsg::Close.into());
-    }
+/// Closes the open menu on a press outside of it.
+pub fn listen_outside(on: &Callback<Msg>) -> Option<EventListener> {
+    let (window, on) = (web_sys::window()?, on.clone());
+    Some(EventListener::new(&window, "pointerdown", move |event| {
+        if target(event).is_none_or(|target| !is_in(&target, ".menu")) {
+            on.emit(MenuMsg::Close.into());
+        }
+    }))
 }

@@ -1,11 +1,13 @@
 //! The component of an open context menu: its items, its position and its keys.
 
+use super::listeners::listen_outside;
 use super::{Group, Menu};
 use crate::page::common::dom::key_press::KeyPress;
 use crate::page::common::dom::query::{focus, focused};
 use crate::page::common::message::Msg;
 use crate::page::common::message::tools::MenuMsg;
 use crate::page::common::widgets::buttons::Button;
+use gloo_events::EventListener;
 use raftglass_view::common::shape::one_decimal;
 use raftglass_view::stage::menu_placement::{Area, place};
 use std::rc::Rc;
@@ -27,6 +29,7 @@ impl PartialEq for Props {
 
 pub struct MenuView {
     root: NodeRef,
+    _outside: Option<EventListener>,
 }
 
 impl Component for MenuView {
@@ -34,8 +37,8 @@ impl Component for MenuView {
     type Message = Option<Msg>;
     type Properties = Props;
 
-    fn create(_: &Context<MenuView>) -> MenuView {
-        MenuView { root: NodeRef::default() }
+    fn create(ctx: &Context<MenuView>) -> MenuView {
+        MenuView { root: NodeRef::default(), _outside: listen_outside(&ctx.props().on) }
     }
 
     fn update(&mut self, ctx: &Context<MenuView>, chosen: Option<Msg>) -> bool {
