@@ -25,7 +25,7 @@ pub const UNCHECKED: Label = label!("Answers are not checked");
 pub const WAITING: Label = label!("waiting");
 pub const WILL_RETRY: Label = label!("waiting to retry");
 pub const DONE: Label = label!("done");
-pub const REFUSED: Label = label!("refused");
+pub const OVERWRITTEN: Label = label!("overwritten");
 pub const NOT_CHANGED: Label = label!("not changed");
 pub const UNKNOWN: Label = label!("outcome unknown");
 

@@ -186,7 +186,7 @@ fn a_split_vote_is_told_until_the_next_election_begins() {
 #[test]
 fn a_healing_tells_the_step_down_and_keeps_the_waiting_client() {
     for (presses, ending, answer) in [
-        (&[0, 1, 2][..], "x=2 was never committed, and is now discarded.", "refused"),
+        (&[0, 1, 2][..], "x=2 was never committed, and is now discarded.", "overwritten"),
         (&[0, 1], "S2 leads. Its next write will repair S1 and S5.", "waiting for S1"),
     ] {
         let tab = &mut open("partition");
@@ -195,7 +195,7 @@ fn a_healing_tells_the_step_down_and_keeps_the_waiting_client() {
         }
         let step_down = "S1 steps down: it led term 1, and S2's message shows that term 2 has begun.";
         let mut expected = vec!["The network is healed.", step_down, ending];
-        if answer == "refused" {
+        if answer == "overwritten" {
             expected.insert(2, "S1 replaces its entry 2, from term 1, with the leader's from term 2.");
         }
         tab.send(TaskMsg::Press(0));
@@ -207,7 +207,7 @@ fn a_healing_tells_the_step_down_and_keeps_the_waiting_client() {
         );
         assert_eq!(
             tab.learning.scene().unwrap().reason.is_some(),
-            answer == "refused",
+            answer == "overwritten",
             "the marks of the repair"
         );
     }

@@ -305,9 +305,9 @@ impl Source<'_> {
             CommandState::Waiting if self.is_redirected() => text::WILL_RETRY.to_string(),
             CommandState::Waiting => text::waiting_for(server),
             CommandState::Unknown => text::UNKNOWN.to_string(),
-            // A read also fails if its leader crashes, which is no refusal.
             _ if matches!(self, Source::Read(_)) => text::answer(None),
-            _ => text::REFUSED.to_string(),
+            // A write fails only if another entry is committed at its index.
+            _ => text::OVERWRITTEN.to_string(),
         }
     }
 
