@@ -4,7 +4,7 @@
 use raftglass_raft::{CheckPrevLog, Rules, UpToDate};
 use raftglass_script::script::Expected;
 use raftglass_script::search::{Answer, Breach, BrokenRun, Goal, Question, Sample, Search, SearchRequest};
-use raftglass_sim::{Setup, Span};
+use raftglass_sim::{Invariant, Setup, Span};
 
 const ON: fn() -> Rules = Rules::default;
 
@@ -52,6 +52,18 @@ fn finds_violations_without_election_rules() {
     assert_finds_violation(Rules { persist_vote_before_answer: false, ..ON() }, 5_000);
     assert_finds_violation(Rules { up_to_date: UpToDate::Unchecked, ..ON() }, 500);
     assert_finds_violation(Rules { up_to_date: UpToDate::LengthOnly, ..ON() }, 5_000);
+}
+
+#[test]
+fn the_run_for_a_forgotten_vote_has_two_leaders() {
+    // With seed 436, one server wins the same term twice.
+    let mut setup = Setup { seed: 436, ..setup(Rules { persist_vote_before_answer: false, ..ON() }) };
+    setup.options.noop_on_election = false;
+    let mut search = Search::new(setup).expect("a cluster");
+    let found = std::iter::repeat_with(|| search.advance()).flatten().next().expect("it ends");
+    let world = found.record.replay(found.end).expect("it replays");
+    let second = world.violations().iter().find(|violation| violation.invariant == Invariant::ElectionSafety);
+    assert!(second.is_some_and(|second| !second.others.contains(second.server)), "{second:?}");
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Tests the sentences for violated invariants.
 
 use raftglass_raft::Rules;
+use raftglass_script::script::{Script, run};
 use raftglass_sim::chaos::{self, Chaos};
 use raftglass_sim::{Micros, Setup, World};
 use raftglass_text as text;
@@ -30,4 +31,22 @@ fn violation_names_its_server_and_section() {
             described.sentence
         );
     }
+}
+
+#[test]
+fn a_server_that_wins_a_term_twice_is_not_its_own_rival() {
+    let lines = "raftglass engine=1 seed=436 servers=3 noop=off election-timeout=60..60s \
+                 latency=10..10ms disk=40..40ms persist-vote=off\n\
+                 @381804 #0 timeout S3\n\
+                 @413010 #6 crash S3\n\
+                 @464398 #10 restart S3\n\
+                 @472434 #10 timeout S3\n\
+                 wait until violated ElectionSafety";
+    let world = run(&Script::parse(lines).expect("a script")).expect("a run");
+    let violation =
+        world.violations().iter().find(|violation| violation.is_reelection()).expect("a violation");
+    assert_eq!(
+        text::violation(violation).sentence,
+        "Violated: Election Safety. S3 is elected a second time in term 1."
+    );
 }

@@ -134,6 +134,15 @@ pub struct Violation {
 }
 
 impl Violation {
+    /// Returns whether one server has won the same term twice, after it had forgotten that term.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_reelection(&self) -> bool {
+        self.invariant == Invariant::ElectionSafety && self.others.contains(self.server)
+    }
+}
+
+impl Violation {
     /// Returns the most severe violation of the latest event in `violations`, or `None` if the slice is
     /// empty. The properties of Figure 3 rank highest.
     #[must_use]

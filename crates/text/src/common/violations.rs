@@ -56,6 +56,10 @@ fn details(violation: &Violation) -> Sentence {
     let Violation { server, others, term, index, .. } = *violation;
     let others = server_list(others);
     match violation.invariant {
+        Invariant::ElectionSafety if violation.is_reelection() => Sentence::new(
+            t!("Figure 3"),
+            t!("{server} is elected a second time in term {term}.", server, term),
+        ),
         Invariant::ElectionSafety => Sentence::new(
             t!("Figure 3"),
             t!(
