@@ -248,6 +248,7 @@ const FACTS: &[&str] = &[
     "(servers may crash restart and start elections at any time|服务器随时可能崩溃 重启和发起选举) !running",
     "disks keep what was written | 磁盘会保留已写入的内容",
     // Replication
+    "until the next election no more entries are replicated | 在下一次选举之前 不再复制任何条目",
     "[no message is in flight] [@leader] has [received] all replies | 没有消息在传输中 @leader 已收到所有回复",
     "@@confirmed (has|have) confirmed entry #confirmed",
     "(@leader could not reach @@_ for a while|@leader 有一段时间无法连通 @@_) !cutOff",

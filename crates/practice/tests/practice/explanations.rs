@@ -9,7 +9,7 @@ mod recording;
 
 use super::questions::questions;
 use claims::{CLAIMS, Values};
-use raftglass_practice::{Answer, Kind, Level, Name, Prompt, Question, Seed};
+use raftglass_practice::{Answer, Kind, Level, Name, Prompt, Question, Seed, Statement};
 use raftglass_text::learn::practice as text;
 use recording::Run;
 use std::collections::BTreeMap;
@@ -100,4 +100,20 @@ fn a_server_that_votes_before_its_timeout_is_no_candidate() {
     for (option, reason) in question.options().iter().zip(text::reasons(&question)) {
         assert_eq!(reason.contains(rule), !option.right, "{reason}");
     }
+}
+
+#[test]
+fn statements_say_that_replication_stops_and_why_an_old_entry_is_committed() {
+    let mut committed_before = 0;
+    for question in questions(Kind::Statements) {
+        let Prompt::Statements(all) = &question.asked else { panic!("{}", question.name) };
+        assert!(text::assumed(&question).contains("no more entries are replicated"), "{}", question.name);
+        for (stated, reason) in all.iter().zip(text::reasons(&question)) {
+            if stated.holds && matches!(stated.statement, Statement::Committed(_)) {
+                assert!(!reason.contains("no entry from its own term"), "{}: {reason}", question.name);
+                committed_before += usize::from(reason.contains("was already"));
+            }
+        }
+    }
+    assert!(committed_before > 0);
 }

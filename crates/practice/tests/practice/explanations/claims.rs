@@ -162,6 +162,11 @@ const COMMITS: &[Claim] = &[
     ("Entry # is on only # of #.", |run, v| {
         run.start().holders(run.leader_entry(v.number(0))).len() == v.number(1)
     }),
+    ("#'s commitIndex was already # when it was elected, so entry # is committed.", |run, v| {
+        run.start().server(v.server(0)).commit >= Some(v.index(1))
+            && v.index(2) <= v.index(1)
+            && run.world.committed(run.leader_entry(v.number(2))).is_some()
+    }),
     ("#'s commitIndex is still #: no entry from its own term is on a majority.", |run, v| {
         run.start().server(v.server(0)).commit == Some(v.index(1)) && last_own_on_majority(run).is_none()
     }),

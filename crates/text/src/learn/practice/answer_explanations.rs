@@ -206,6 +206,16 @@ pub(crate) fn explain_statement(
             majority = scene.majority()
         ),
         (_, Evidence::CommitIndex(leader, index)) => t!("{leader}'s commitIndex is {index}.", leader, index),
+        (Statement::Committed(entry), Evidence::CommitSinceElection { leader, known, .. })
+            if entry.index <= *known =>
+        {
+            t!(
+                "{leader}'s commitIndex was already {known} when it was elected, so entry {index} is committed.",
+                leader,
+                known,
+                index = entry.index
+            )
+        }
         (_, Evidence::CommitSinceElection { leader, known, commit }) if known == commit => {
             t!(
                 "{leader}'s commitIndex is still {known}: no entry from its own term is on a majority.",

@@ -104,6 +104,8 @@ fn situation(question: &Question) -> String {
                     )
                 }),
                 leader.map(|leader| all_replies_received(&question.scene, leader.id)),
+                // Otherwise a server that is behind could catch up, and then win.
+                leader.map(|_| t!("Until the next election, no more entries are replicated.").to_owned()),
                 Some(t!("A server may start as many elections as it needs.").to_owned()),
             ];
             sentences(all.into_iter().flatten())
