@@ -9,7 +9,7 @@ use raftglass_run::travel::Difference;
 use raftglass_sim::{BranchId, Compared, Comparison, Micros, Placed, ReplayEnd, World};
 use raftglass_text::{self, Label, timeline as text};
 use raftglass_view::common::views::term_colour;
-use raftglass_view::timeline::{Column, Row, rows};
+use raftglass_view::timeline::{Column, ComparedEntry, Row, rows};
 use web_sys::HtmlSelectElement;
 use yew::{AttrValue, Callback, Event, Html, TargetCast as _, html};
 
@@ -196,14 +196,24 @@ fn column(column: &Column, differs: &[Difference]) -> Html {
     };
     let badge = format!("badge {} term-{}", view.class(), term_colour(view.term));
     let role = html! { <span class={badge}>{ view.role() }</span> };
-    let entry = |entry: &raftglass_raft::EntryId| {
-        let committed = if entry.index <= view.commit_index { " committed" } else { "" };
-        html! { <span class={format!("tl-entry term-{}{committed}", term_colour(entry.term))}>{ text::entry(*entry) }</span> }
+    let entry = |(position, ComparedEntry { id, command }): (usize, &ComparedEntry)| {
+        let committed = if id.index <= view.commit_index { " committed" } else { "" };
+        let precedes_gap =
+            column.entries.get(position + 1).is_some_and(|next| next.id.index != id.index.next());
+        html! {
+            <>
+                <span class={format!("tl-entry term-{}{committed}", term_colour(id.term))}>
+                    { text::entry(*id) }
+                    if let Some(command) = command { {" "}{ command } }
+                </span>
+                if precedes_gap { <span>{ "…" }</span> }
+            </>
+        }
     };
-    let log = if column.tail.is_empty() {
+    let log = if column.entries.is_empty() {
         html! { <span class="hint">{ raftglass_text::EMPTY }</span> }
     } else {
-        html! { <span class="tl-log">{ for column.tail.iter().map(entry) }</span> }
+        html! { <span class="tl-log">{ for column.entries.iter().enumerate().map(entry) }</span> }
     };
     html! {
         <div class="tl-column">

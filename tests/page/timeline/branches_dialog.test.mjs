@@ -132,3 +132,16 @@ test("the comparison shows the branches that its menus name, at the chosen time"
   await press("Delete branch 1");
   await shows("branch 2", "branch 3");
 });
+
+test("Side by side shows the commands of entries that have the same index and term", async (t) => {
+  const { page, cluster, dialog, press } = await openAfter(t, 'elect S1\nwait 400ms\npropose S1 "set x 2"\nwait 600ms');
+  const { x, y, width } = await page.getByRole("slider", { name: "Position in the run" }).boundingBox();
+  await page.mouse.click(x + width * 0.15, y + 38);
+  await page.getByText("Viewing the past", { exact: true }).waitFor();
+  await command(page, 'propose S1 "set x 9"');
+  await command(page, "wait 600ms");
+  await cluster.until(({ playing }) => !playing, "the end of the wait");
+  await openPlaces(page);
+  await press("500 ms");
+  await soon(() => dialog.locator(".tl-compare tbody tr").first().locator(".tl-entry").allInnerTexts(), ["1:1", "2:1 x=2", "1:1", "2:1 x=9"]);
+});
