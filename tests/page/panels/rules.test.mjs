@@ -52,6 +52,21 @@ test("a run that breaks without a rule is found in workers, watched up to there,
   await rule(page, "Consistency check").getByText("A follower takes all entries that the leader sends.").waitFor();
 });
 
+test("a changed line is marked in the panel, with the runs that use it, but not in the exercise", async (t) => {
+  const { page, url } = await openCluster(t, OPEN);
+  const marks = () => page.locator(".rules-mark").allInnerTexts();
+  await write(page, "Consistency check", "A follower takes all entries that the leader sends.");
+  await soon(marks, ["Not the paper's line. Only found runs and “Ask 1000 runs” use it, not the open cluster."]);
+  assert.deepEqual(await violations(page), []);
+  await page.getByRole("button", { name: "Use the paper's lines" }).click();
+  await soon(marks, []);
+
+  await page.goto(url.replace(/\?.*/, "?rules"));
+  await write(page, "Consistency check", "A follower takes all entries that the leader sends.");
+  await page.getByText("1 of 13").waitFor();
+  assert.deepEqual(await marks(), []);
+});
+
 test("Figure 2 is written from gaps, one line after the other, by keys", async (t) => {
   const { page } = await openCluster(t, { query: "?seed=5&paused&learn" });
   await page.getByRole("button", { name: /^Write the rules/ }).click();

@@ -294,6 +294,7 @@ impl PanelState for RulesPanel {
                 .load()
                 .filter(|figure| figure.fits(setup))
                 .unwrap_or_else(|| Figure::of(setup)),
+            running: Figure::of(setup),
             expanded: None,
             warns_of_gaps: false,
             servers: setup.servers,

@@ -15,7 +15,7 @@ use raftglass_text::learn::introduction::progress;
 use raftglass_text::learn::lessons::Lesson;
 use raftglass_text::panels::rules::{self as text, Mistake, RULES, Rule};
 use raftglass_view::panels::rules::diagnosis::Diagnosis;
-use raftglass_view::panels::rules::figure::Figure;
+use raftglass_view::panels::rules::figure::{Figure, LineMark};
 use yew::{Callback, Html, classes, html};
 
 /// The place in which the rules are shown.
@@ -33,6 +33,8 @@ pub enum Mode {
 pub struct RulesView {
     pub mode: Mode,
     pub figure: Figure,
+    /// The lines that the open cluster follows.
+    pub running: Figure,
     /// The rule whose choices are expanded.
     pub expanded: Option<usize>,
     /// Whether the user tried to search while some rules were not filled in.
@@ -146,6 +148,10 @@ impl RulesPart {
                     <span>{ line.map_or(text::GAP, |line| rule.line(line)) }</span>
                 </button>
                 { citation(rule.section()) }
+                // In the exercise, a mark would be the solution.
+                if self.model.mode == Mode::Panel {
+                    { for self.model.figure.mark(index, &self.model.running).map(line_mark) }
+                }
                 if let Some(setting) = cause {
                     <p class="rules-cause"><b>{ text::CAUSE }</b>{" "}{ self.reason(&setting) }</p>
                 }
@@ -230,5 +236,14 @@ impl RulesPart {
                 }
             </>
         }
+    }
+}
+
+fn line_mark(mark: LineMark) -> Html {
+    html! {
+        <p class="rules-mark">
+            if mark != LineMark::Unused { <b>{ text::LINE_CHANGED }</b>{" "} }
+            { if mark == LineMark::ChangedAndUsed { text::LINE_USED } else { text::LINE_UNUSED } }
+        </p>
     }
 }

@@ -18,6 +18,17 @@ pub struct Figure {
     verified: bool,
 }
 
+/// The reason why a chosen line is marked in the *Rules* panel.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum LineMark {
+    /// The line is not the paper's, and the open cluster follows it.
+    ChangedAndUsed,
+    /// The line is not the paper's, and the open cluster does not follow it.
+    Changed,
+    /// The line is the paper's, but the open cluster follows another.
+    Unused,
+}
+
 impl Figure {
     pub const EMPTY: Figure = Figure { lines: [None; RULES.len()], cause: None, verified: false };
     pub const PAPER: Figure = Figure { lines: [Some(0); RULES.len()], cause: None, verified: false };
@@ -46,6 +57,18 @@ impl Figure {
     #[must_use]
     pub fn line(&self, index: usize) -> Option<usize> {
         self.lines.get(index).copied().flatten()
+    }
+
+    /// Compares the line of the rule at `index` with the paper, and with the `running` figure of the open cluster.
+    #[must_use]
+    pub fn mark(&self, index: usize, running: &Figure) -> Option<LineMark> {
+        let line = self.line(index)?;
+        match (line == 0, running.line(index) == Some(line)) {
+            (true, true) => None,
+            (true, false) => Some(LineMark::Unused),
+            (false, true) => Some(LineMark::ChangedAndUsed),
+            (false, false) => Some(LineMark::Changed),
+        }
     }
 
     pub fn choose(&mut self, index: usize, choice: usize) {
@@ -211,6 +234,16 @@ mod tests {
         assert_eq!(Figure::read(&figure.to_text()), figure);
         assert_eq!(Figure::read("up-to-date=newer unknown=off ! = verified"), Figure::EMPTY);
         assert_eq!(Figure::read("rearm-only-as-stated=off! match-index-from-sent=off! ").first_cause(), None);
+    }
+
+    #[test]
+    fn a_line_is_marked_unless_the_paper_and_the_cluster_have_it() {
+        let mut changed = Figure::PAPER;
+        changed.choose(6, 1);
+        assert_eq!(changed.mark(6, &Figure::PAPER), Some(LineMark::Changed));
+        assert_eq!(changed.mark(6, &changed), Some(LineMark::ChangedAndUsed));
+        assert_eq!(Figure::PAPER.mark(6, &changed), Some(LineMark::Unused));
+        assert_eq!([changed.mark(5, &changed), Figure::EMPTY.mark(6, &changed)], [None, None]);
     }
 
     #[test]
