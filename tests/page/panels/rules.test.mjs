@@ -272,6 +272,29 @@ test("1000 runs are asked whether votes are split, in a chart that can be read a
   await questions(page).getByText(/^Before: .*150 to 300 ms.*Yes in/).waitFor();
 });
 
+test("1000 runs have the open run's network and timeouts, and the answer names them", async (t) => {
+  const { page } = await openCluster(t, { query: "?seed=5&servers=3&paused&panels=network*,rules;logs" });
+  for (const [name, value] of [[/^Loss/, "100"], [/^Election timeout/, "400"]]) {
+    await page.getByRole("spinbutton", { name }).fill(value);
+    await page.getByRole("spinbutton", { name }).press("Enter");
+  }
+  await page.locator(".tabs").getByRole("button", { name: "Rules" }).click();
+  await questions(page).getByRole("combobox", { name: "Choose a question" }).selectOption({ label: "Is there still no leader after 1 second?" });
+  assert.equal(await ask(page, "Election timeouts:"), 1000);
+  await questions(page).getByText("Servers: 3. Latency: 5 to 15 ms. Loss: 100 %. Election timeouts: 400 to 550 ms.").waitFor();
+});
+
+test("the timeout fields show the values that the runs use", async (t) => {
+  const { page } = await openCluster(t, OPEN);
+  const [from, to] = ["Election timeouts from", "to"].map((name) => questions(page).getByRole("spinbutton", { name, exact: true }));
+  for (const [field, typed, shown] of [[to, "99999", "60000"], [to, "99999", "60000"], [to, "30000", "30000"], [to, "", "30000"], [from, "150.5", "150.5"]]) {
+    await field.fill(typed);
+    await field.press("Tab");
+    await soon(() => field.inputValue(), shown);
+  }
+  await ask(page, "150.5 to 30000 ms");
+});
+
 test("a question is written with completion, and a run of each answer is watched", async (t) => {
   const { page, cluster } = await openCluster(t, OPEN);
   const field = questions(page).getByRole("combobox", { name: "Question", exact: true });

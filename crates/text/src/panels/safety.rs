@@ -223,8 +223,13 @@ pub const SHARE_IT: Label = label!("Share it");
 /// Returns the rules of the paper that are changed in `setup`, as script settings such as
 /// `up-to-date=length-only`.
 pub fn rules_off(setup: &Setup) -> Vec<String> {
-    let raft = script::print_setup(&Setup { rules: Rules::default(), ..setup.clone() });
-    let known: Vec<&str> = raft.split(' ').collect();
+    differing_settings(setup, &Setup { rules: Rules::default(), ..setup.clone() })
+}
+
+/// Returns the script settings of `setup` that `base` does not have.
+pub(super) fn differing_settings(setup: &Setup, base: &Setup) -> Vec<String> {
+    let base = script::print_setup(base);
+    let known: Vec<&str> = base.split(' ').collect();
     let line = script::print_setup(setup);
     line.split(' ').filter(|setting| !known.contains(setting)).map(str::to_owned).collect()
 }

@@ -3,6 +3,7 @@
 use raftglass_raft::ServerId;
 use raftglass_script::script::Script;
 use raftglass_script::search::{Answer, SearchProgress};
+use raftglass_sim::Span;
 use raftglass_sim::chaos::Dose;
 use raftglass_text::panels::events::Kind;
 use raftglass_view::learn::script_start::PlayMode;
@@ -150,8 +151,8 @@ pub enum RulesMsg {
 #[derive(Debug)]
 pub enum QuestionMsg {
     Typed(String),
-    /// Sets the minimum and maximum election timeout, in milliseconds.
-    Timeouts(u64, u64),
+    /// Sets the range of election timeouts.
+    Timeouts(Span),
     Ask,
     Stop,
     /// A worker's progress report, with the sequence number of its evaluation, by which late reports are

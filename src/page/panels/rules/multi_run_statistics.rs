@@ -9,10 +9,12 @@ use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::memoized_component::{on_enter, on_event};
 use raftglass_script::script::{CompletionContext, Script, ScriptError, complete};
 use raftglass_script::search::{Answer, Goal, Question, Sample, SearchProgress, csv};
-use raftglass_sim::{Setup, SetupError, Span};
-use raftglass_text::impossible;
+use raftglass_sim::{SetupError, Span, World};
 use raftglass_text::panels::{rules as text, scripts};
+use raftglass_text::{impossible, thousandths};
+use raftglass_view::panels::rules::figure::Figure;
 use raftglass_view::panels::rules::survey_histogram;
+use raftglass_view::panels::rules::survey_setup::{self, End};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
@@ -24,8 +26,10 @@ pub struct QuestionForm {
     text: String,
     /// Autocompletions of the text.
     completions: Vec<String>,
-    /// Minimum and maximum election timeout, in milliseconds.
-    timeouts: (u64, u64),
+    /// The election timeouts in the fields.
+    timeouts: Span,
+    /// The open run's election timeouts. When they change, the fields follow.
+    run_timeouts: Span,
     error: Option<QuestionError>,
     /// The partial results, while the workers run.
     running: Option<Survey>,
@@ -53,15 +57,23 @@ thread_local! {
     /// Carries the form over to the panel of the run that is opened to watch an answer.
     static SAVED_FORM: RefCell<QuestionForm> = RefCell::new(QuestionForm {
         text: Question::EXAMPLES[0].to_owned(),
-        timeouts: (150, 300),
         ..QuestionForm::default()
     });
 }
 
 impl QuestionForm {
-    /// Returns the form as it was last saved, or the initial form.
-    pub fn restore() -> QuestionForm {
-        SAVED_FORM.with_borrow(Clone::clone)
+    /// Returns the form as it was last saved, or the initial form, with the election timeouts of `world`.
+    pub fn restore(world: &World) -> QuestionForm {
+        let timeouts = world.dials().election_timeout;
+        QuestionForm { timeouts, run_timeouts: timeouts, ..SAVED_FORM.with_borrow(Clone::clone) }
+    }
+
+    /// Adopts the election timeouts of `world` if they have changed.
+    pub fn follow(&mut self, world: &World) {
+        let timeouts = world.dials().election_timeout;
+        if self.run_timeouts != timeouts {
+            (self.timeouts, self.run_timeouts) = (timeouts, timeouts);
+        }
     }
 
     pub fn set_text(&mut self, text: &str, context: &CompletionContext) {
@@ -76,16 +88,14 @@ impl QuestionForm {
             .collect();
     }
 
-    pub fn set_timeouts(&mut self, from: u64, to: u64) {
-        self.running = None;
-        let from = from.clamp(1, 10_000);
-        self.timeouts = (from, to.clamp(from, 10_000));
+    pub fn set_timeouts(&mut self, timeouts: Span) {
+        (self.timeouts, self.running) = (timeouts, None);
     }
 
-    /// Parses the question and starts the workers on clusters with `setup`. Stores the error if the question
-    /// or the setup is invalid.
-    pub fn start(&mut self, mut setup: Setup, workers: &mut Workers, on: &Callback<Msg>) {
-        setup.dials.election_timeout = Span::millis(self.timeouts.0, self.timeouts.1);
+    /// Parses the question and starts the workers on clusters like `world`, with the rules of `figure`. Stores the
+    /// error if the question or the setup is invalid.
+    pub fn start(&mut self, world: &World, figure: &Figure, workers: &mut Workers, on: &Callback<Msg>) {
+        let Some(setup) = survey_setup::setup(world, figure, self.timeouts) else { return };
         (self.error, self.running) = (None, None);
         match Question::parse(&self.text, setup) {
             Ok(question) if question.setup.check().is_ok() => {
@@ -220,24 +230,26 @@ impl QuestionForm {
     }
 
     fn timeout_fields(&self, on: &Callback<Msg>) -> Html {
-        let (from, to) = self.timeouts;
-        let field = |name, value: u64, timeouts: fn(u64, (u64, u64)) -> QuestionMsg| {
+        let field = |name, end, millis: fn(Span) -> String| {
             let current = self.timeouts;
             let on_change = on_event(on, move |event: Event| {
-                let value = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
-                Some(timeouts(value, current))
+                let field = event.target_dyn_into::<HtmlInputElement>()?;
+                let timeouts = survey_setup::with_typed(current, end, &field.value());
+                // An input that leaves the timeouts unchanged causes no render.
+                field.set_value(&millis(timeouts));
+                Some(QuestionMsg::Timeouts(timeouts))
             });
             html! {
                 <label>
                     { name }
-                    <input type="number" min="1" max="10000" value={value.to_string()} onchange={on_change} />
+                    <input type="number" step="any" value={millis(current)} onchange={on_change} />
                 </label>
             }
         };
         html! {
             <span>
-                { field(text::TIMEOUTS_FROM, from, |from, (_, to)| QuestionMsg::Timeouts(from, to)) }
-                { field(text::TIMEOUTS_TO, to, |to, (from, _)| QuestionMsg::Timeouts(from.min(to), to)) }
+                { field(text::TIMEOUTS_FROM, End::Shortest, |timeouts| thousandths(timeouts.min.0)) }
+                { field(text::TIMEOUTS_TO, End::Longest, |timeouts| thousandths(timeouts.max.0)) }
                 { "ms" }
             </span>
         }

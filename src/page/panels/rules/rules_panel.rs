@@ -114,20 +114,13 @@ impl RulesPanel {
         Some((script, violated))
     }
 
-    /// Returns a setup with the chosen lines of Figure 2 and `settings` in script syntax, such as
-    /// `servers=3`. Returns `None` if they do not parse.
-    fn setup_with(&self, settings: &str) -> Option<Setup> {
-        let text = format!("raftglass {settings} {}", self.model.figure.settings().join(" "));
-        Script::parse(&text).ok().map(|script| script.setup())
-    }
-
     fn search(&mut self, on: &Callback<Msg>) {
         self.model.warns_of_gaps = self.model.figure.gaps() > 0;
         if self.model.warns_of_gaps {
             return self.go_to_next_rule(RULES.len());
         }
         // Three servers give the fastest search and the shortest runs. Without no-ops, a lost entry is a client's command.
-        let Some(setup) = self.setup_with("servers=3 noop=off") else { return };
+        let Some(setup) = self.model.figure.setup("servers=3 noop=off") else { return };
         self.start_workers(setup.clone(), on);
         self.model.progress = Some(Diagnosis::new(setup, self.search_workers.count()));
         keep_focus();
@@ -223,10 +216,14 @@ impl RulesPanel {
             QuestionMsg::Typed(text) => {
                 question.set_text(text, &CompletionContext::of(context.run.session.world()))
             }
-            QuestionMsg::Timeouts(from, to) => question.set_timeouts(*from, *to),
+            QuestionMsg::Timeouts(timeouts) => question.set_timeouts(*timeouts),
             QuestionMsg::Ask => {
-                let Some(setup) = self.setup_with(&format!("servers={}", self.model.servers)) else { return };
-                self.model.question.start(setup, &mut self.question_workers, on);
+                question.start(
+                    context.run.session.world(),
+                    &self.model.figure,
+                    &mut self.question_workers,
+                    on,
+                );
             }
             QuestionMsg::Stop => question.stop(),
             QuestionMsg::Report(generation, report) => {
@@ -297,9 +294,8 @@ impl PanelState for RulesPanel {
             running: Figure::of(setup),
             expanded: None,
             warns_of_gaps: false,
-            servers: setup.servers,
             progress: None,
-            question: QuestionForm::restore(),
+            question: QuestionForm::restore(world),
             watched: None,
         };
         RulesPanel {
@@ -309,6 +305,10 @@ impl PanelState for RulesPanel {
             pending_script: None,
             storage_listener: None,
         }
+    }
+
+    fn refresh(&mut self, context: &mut PanelContext, _: bool) {
+        self.model.question.follow(context.run.session.world());
     }
 
     fn view(&self, on: &Callback<Msg>) -> Html {

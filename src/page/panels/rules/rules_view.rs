@@ -39,7 +39,6 @@ pub struct RulesView {
     pub expanded: Option<usize>,
     /// Whether the user tried to search while some rules were not filled in.
     pub warns_of_gaps: bool,
-    pub servers: u8,
     pub progress: Option<Diagnosis>,
     pub question: QuestionForm,
     /// The failure of the run that is being watched and, once the run has reached it, the settings of its wrong

@@ -1,6 +1,7 @@
 //! The state of the *Write Figure 2* exercise: the wording chosen for each rule, and the choice that causes a
 //! failure.
 
+use raftglass_script::script::Script;
 use raftglass_sim::Setup;
 use raftglass_text::panels::rules::RULES;
 use raftglass_text::panels::safety::rules_off;
@@ -98,6 +99,13 @@ impl Figure {
         (0..RULES.len()).filter_map(|index| self.setting(index)).collect()
     }
 
+    /// Returns a setup with the chosen wordings and `others`, which are script settings such as `servers=3`. Returns
+    /// `None` if those do not parse.
+    #[must_use]
+    pub fn setup(&self, others: &str) -> Option<Setup> {
+        Some(Script::parse(&format!("raftglass {others} {}", self.settings().join(" "))).ok()?.setup())
+    }
+
     /// Returns the script setting of the rule at `index`, if its wording is wrong.
     #[must_use]
     pub fn setting(&self, index: usize) -> Option<String> {
@@ -190,7 +198,6 @@ fn stored_word(index: usize, line: usize) -> Option<String> {
 #[cfg(not(target_arch = "wasm32"))]
 mod tests {
     use super::*;
-    use raftglass_script::script::Script;
 
     fn cluster(settings: &[String]) -> Setup {
         Script::parse(&format!("raftglass {}", settings.join(" "))).expect("settings").setup()

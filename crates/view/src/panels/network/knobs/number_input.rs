@@ -37,7 +37,7 @@ impl Knob {
     }
 
     /// Parses typed text to microseconds or parts per million, without checking bounds.
-    pub(super) fn parse_unbounded(self, text: &str) -> Result<f64, InvalidNumber> {
+    pub(crate) fn parse_unbounded(self, text: &str) -> Result<f64, InvalidNumber> {
         let text: String = text.trim().chars().map(to_ascii).collect();
         let number = text.trim_end_matches(|c: char| c.is_alphabetic() || c == '%');
         let unit = &text[number.len()..];
