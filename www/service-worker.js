@@ -16,8 +16,34 @@ const address = (file) => new URL(file.replace(/^index\.html$/, ""), SITE).href;
 const KEPT = new Set([...FILES, ...COURSE].map(address));
 /** The editor and interpreter of *Write Raft*, and the files of the search, are cached on first use. */
 const isKeptWhenUsed = (file) => ON_USE.map(address).includes(file);
+/** The cache entry with the client IDs in `own`. Browsers stop an idle worker, which discards its variables. */
+const OWN_ENTRY = address("offline-clients.json");
 /** Pages that were opened from here: what belongs to them comes from here, too. */
-const own = new Set();
+const own = restoreOwn().catch(() => new Set());
+
+/**
+ * Returns the cached response for a URL. A cache that cannot be read counts as empty.
+ * @param {string} url
+ */
+function readCache(url) {
+  return caches.match(url, { cacheName: CACHE }).catch(() => undefined);
+}
+
+/**
+ * Caches a response if there is room. The page must get its file either way.
+ * @param {string} url
+ * @param {Response} response
+ */
+function writeCache(url, response) {
+  return caches.open(CACHE).then((cache) => cache.put(url, response)).catch(() => {});
+}
+
+/** Returns the stored client IDs, without those of closed pages. */
+async function restoreOwn() {
+  const stored = (await (await readCache(OWN_ENTRY))?.json()) ?? [];
+  const open = await clients.matchAll();
+  return new Set(open.map(({ id }) => id).filter((id) => stored.includes(id)));
+}
 
 async function fetched(file) {
   // After a rollback, the host would answer that the newer copy of a file without a hash is not modified.
@@ -73,19 +99,19 @@ function kept({ url, method }) {
 
 /** What the host answers, or what is kept if that is nothing, an error of the host's, or takes too long. */
 async function answer({ request, clientId, resultingClientId }, file) {
-  const cache = await caches.open(CACHE);
-  const found = await cache.match(file);
+  const found = await readCache(file);
   if (!found) {
     const response = await fetch(request);
-    if (response.ok && isKeptWhenUsed(file) && !/html/.test(response.headers.get("content-type"))) await cache.put(file, response.clone());
+    if (response.ok && isKeptWhenUsed(file) && !/html/.test(response.headers.get("content-type"))) await writeCache(file, response.clone());
     return response;
   }
+  const ownIds = await own;
   // A page from the offline copy may still ask whether the host has another version.
-  if ((HASHED.test(file) && !file.endsWith(".raft")) || (own.has(clientId) && request.cache !== "reload")) return found;
+  if ((HASHED.test(file) && !file.endsWith(".raft")) || (ownIds.has(clientId) && request.cache !== "reload")) return found;
   const late = new Promise((resolve) => { setTimeout(resolve, PATIENCE); });
   const response = await Promise.race([fetch(request).catch(() => {}), late]);
   if (response && response.status < 500) return response;
-  if (request.mode === "navigate") own.add(resultingClientId);
+  if (request.mode === "navigate") await writeCache(OWN_ENTRY, new Response(JSON.stringify([...ownIds.add(resultingClientId)])));
   return found;
 }
 

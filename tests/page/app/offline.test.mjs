@@ -10,6 +10,7 @@ import { DIST, builtPath } from "../harness/server.mjs";
 import { soon, until } from "../harness/soon.mjs";
 import { installOfflineCopy } from "../harness/storage.mjs";
 import { shows } from "../harness/tasks.mjs";
+import { TestsPanel } from "../harness/tests-panel.mjs";
 import { Editor } from "../harness/write-raft.mjs";
 
 const WORKER = "service-worker.js";
@@ -150,6 +151,80 @@ test("the search's questions are cached on first use", async (t) => {
   await page.reload();
   await new Cluster(page).drawn();
   await search();
+});
+
+/** Leaves the page's origin no room for another cache entry. */
+async function fillCache(page) {
+  const session = await page.context().newCDPSession(page);
+  await session.send("Storage.overrideQuotaForOrigin", { origin: new URL(page.url()).origin, quotaSize: 1 });
+  const put = () => caches.open("other").then((cache) => cache.put("other", new Response("x"))).catch(({ name }) => name);
+  await soon(() => page.evaluate(put), "QuotaExceededError");
+}
+
+/** Stops the service worker, as the browser does with an idle one. */
+async function stopWorker(page) {
+  const session = await page.context().newCDPSession(page);
+  let status;
+  session.on("ServiceWorker.workerVersionUpdated", ({ versions }) => (status = versions.at(-1)?.runningStatus));
+  await session.send("ServiceWorker.enable");
+  await session.send("ServiceWorker.stopAllWorkers");
+  await soon(() => status, "stopped");
+}
+
+/** Opens the page with its offline copy. `host` lists the requested files, and answers with errors while it is `down`. */
+async function openInstalled(t) {
+  const host = { down: false, asked: [] };
+  const respondInstead = (file) => host.asked.push(file) && host.down && { status: 502 };
+  const opened = await openCluster(t, { query: "?paused&seed=7", context: { serviceWorkers: "allow" }, respondInstead, troublesExpected: true });
+  await installOfflineCopy(opened.page);
+  await opened.page.waitForFunction(() => navigator.serviceWorker.controller);
+  return { ...opened, host };
+}
+
+/** Fetches a lesson in the page, and returns whether the host was asked for it. */
+async function asksHost(page, host) {
+  const lesson = "lessons/split-vote.raft";
+  host.asked.length = 0;
+  assert.equal(await page.evaluate(async (file) => (await fetch(file)).text(), lesson), await readFile(join(DIST, lesson), "utf8"));
+  return host.asked.includes(lesson);
+}
+
+test("with a full cache, what is cached on first use comes from the host", async (t) => {
+  const { page } = await openInstalled(t);
+  await fillCache(page);
+  const status = () => page.evaluate(async (path) => (await fetch(path)).status, builtPath("questions/en.txt"));
+  assert.equal(await status(), 200);
+  const tests = await TestsPanel.open(page);
+  await tests.click("Run the first test");
+  await tests.shows(/InitialElection failed/);
+  // The worker cannot even create its cache again.
+  await page.evaluate(async () => Promise.all((await caches.keys()).map((name) => caches.delete(name))));
+  assert.equal(await status(), 200);
+});
+
+test("with a full cache, the offline copy opens and does not wait for the host", async (t) => {
+  const { page, host } = await openInstalled(t);
+  await fillCache(page);
+  host.down = true;
+  await page.reload();
+  await bootState(page, "running");
+  assert.equal(await asksHost(page, host), false);
+});
+
+test("after a restart, the worker still knows which pages came from the offline copy", async (t) => {
+  const { page: online, context, url, host } = await openInstalled(t);
+  host.down = true;
+  const offline = [];
+  for (const seed of [8, 9]) {
+    const page = await context.newPage();
+    await page.goto(url.replace("seed=7", `seed=${seed}`));
+    await new Cluster(page).until(({ digest }) => digest, "the digest");
+    offline.push(page);
+    await stopWorker(online);
+  }
+  host.down = false;
+  for (const page of offline) assert.equal(await asksHost(page, host), false);
+  assert.equal(await asksHost(online, host), true);
 });
 
 test("what is no file of the page's is not kept for one", async (t) => {
