@@ -27,8 +27,6 @@ pub struct Header {
     pub is_saved: bool,
     /// Whether the toolbar is reduced: in a task or an iframe without the panels.
     pub reduced: bool,
-    /// Whether a reduced toolbar has *Share*, which the author of a lesson needs.
-    pub keeps_share: bool,
     /// Whether a button opens the legend. With the panels, *Details* has it.
     pub has_legend: bool,
     /// The open task's title, which replaces the product's name on a phone. Screen readers get it from the card.
@@ -66,7 +64,7 @@ impl Part for Header {
         let on = &self.on;
         let open = |dialog| Msg::Dialog(Some(dialog));
         let has_panels = self.panels_open == Some(true);
-        let has_share = !self.reduced || self.keeps_share;
+        let has_share = !self.reduced || !self.embedded;
         let (save_class, save_status) =
             if self.is_saved { ("keeping saved", text::SAVED_RUN) } else { ("keeping", text::UNSAVED_RUN) };
         // The element follows its page's theme and language. A SCORM package has no language to follow.

@@ -159,10 +159,6 @@ impl Tools for LessonTools {
         self.learning.kind()
     }
 
-    fn has_custom_task(&self) -> bool {
-        self.learning.has_custom_task() && !url::is_handed_out()
-    }
-
     fn is_staged(&self) -> bool {
         self.learning.is_staged()
     }

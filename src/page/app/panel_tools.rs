@@ -150,10 +150,6 @@ impl Tools for PanelTools {
         self.lessons.task_kind()
     }
 
-    fn has_custom_task(&self) -> bool {
-        self.lessons.has_custom_task()
-    }
-
     fn is_staged(&self) -> bool {
         self.lessons.is_staged()
     }

@@ -64,12 +64,6 @@ pub trait Tools: Any {
         None
     }
 
-    /// Returns whether the open task is a lesson or challenge that is not built in, and the user may be its
-    /// author.
-    fn has_custom_task(&self) -> bool {
-        false
-    }
-
     /// Returns whether a task or a script has a text for the reader. It then plays at a fixed speed.
     fn sets_pace(&self) -> bool {
         false

@@ -1,13 +1,15 @@
-// The file pickers of the Share dialog, the contents that can be embedded, and the text of a file that cannot be saved.
+// The Share dialog: its button, its file pickers, the contents that can be embedded, and the text of a file that cannot be saved.
 
+import assert from "node:assert/strict";
 import { test } from "node:test";
+import { settled } from "../harness/activity.mjs";
 import { Cluster } from "../harness/cluster.mjs";
 import { openHost } from "../harness/host.mjs";
 import { openCluster } from "../harness/open.mjs";
 import { after } from "../harness/scenes.mjs";
 import { openShare } from "../harness/share.mjs";
 import { soon } from "../harness/soon.mjs";
-import { command, shows } from "../harness/tasks.mjs";
+import { shows } from "../harness/tasks.mjs";
 
 /**
  * Clicks a file picker, and answers the browser's dialog with a file.
@@ -21,10 +23,24 @@ async function pick(page, label, name, text) {
   await chooser.setFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
 }
 
+test("every task has Share without Inspect, except in a figure and with hide=exits", async (t) => {
+  const { page, url } = await openCluster(t, { query: "?paused", context: { viewport: { width: 390, height: 664 } } });
+  const tasks = ["lesson=figure-8", "challenge=elect-s3", "practice=elected", "rules", "script-url=learn/raft/figures/election.raft"];
+  const queries = [...tasks, "lesson=figure-8&embed", "lesson=figure-8&hide=exits"];
+  const shown = [];
+  for (const query of queries) {
+    await page.goto(url.replace("paused", query));
+    await page.locator(".lesson-card, .verbs").first().waitFor();
+    await settled(page);
+    if (await page.getByRole("button", { name: "Share", exact: true }).isVisible()) shown.push(query);
+  }
+  assert.deepEqual(shown, tasks);
+});
+
 test("Grade result codes grades the list that is picked", async (t) => {
   const { page } = await openCluster(t, { query: "?lesson=figure-8&speed=10" });
   await shows(page, /^1 of/);
-  await command(page, "Share");
+  await openShare(page);
   await pick(page, "Grade result codes", "list.csv", "Name,Code\nA,answers=figure-8-2.2.1-7299\nB,answers=figure-8-2.2.2-2724\n");
   await soon(() => page.locator(".grades tbody td:first-child").allInnerTexts(), ["2", "3"]);
 });

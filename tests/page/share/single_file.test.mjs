@@ -50,7 +50,7 @@ test("a dropped lesson is handed out, stays text, resumes in a later visit, and 
   const first = await open(file);
   await shows(first, MARKUP);
   assert.equal(await first.title(), `A follower crashes ${MARKUP}`);
-  assert.equal(await first.getByRole("button", { name: "Share" }).count(), 0);
+  assert.equal(await first.getByRole("button", { name: "Share" }).count(), 1);
   await press(first, "Next");
   await shows(first, "Will S1 commit a command?");
   await first.close();

@@ -139,12 +139,12 @@ test("a student is not led to the key", async (t) => {
   const preview = await openStoryboard(page);
   await preview.getByText("Can S1 commit").waitFor();
   assert.equal(await preview.locator(".correct").count(), 0);
-  for (const [query, isInPalette] of [[`embed&${script}`, false], [`hide=exits&${script}`, false], ["lesson=heartbeat", true]]) {
+  for (const [query, isOffered] of [[`embed&${script}`, false], [`hide=exits&${script}`, false], ["lesson=heartbeat", true]]) {
     await page.goto(`${url.split("?")[0]}?${query}`);
     await says(page, "1 of");
-    assert.equal(await button(page, "Share").count(), 0, query);
+    assert.equal(await button(page, "Share").count(), Number(isOffered), query);
     await page.keyboard.press("Control+k");
     await page.locator("dialog [role=combobox]").fill("Storyboard");
-    assert.equal(await page.getByRole("option", { name: /^Storyboard/ }).count(), Number(isInPalette), query);
+    assert.equal(await page.getByRole("option", { name: /^Storyboard/ }).count(), Number(isOffered), query);
   }
 });

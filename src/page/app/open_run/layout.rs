@@ -138,9 +138,6 @@ impl OpenRun {
         let has_link = !options.hide.has(embed::Part::Links) && !options.hide.has(embed::Part::Exits);
         Header {
             reduced: (in_task || options.embed) && !self.panels_open,
-            keeps_share: !options.embed
-                && !options.hide.has(embed::Part::Exits)
-                && self.tools.as_ref().is_some_and(|tools| tools.has_custom_task()),
             // *Details* has the legend, and the introduction explains the picture itself.
             has_legend: !self.panels_open
                 && !self.is_introducing()

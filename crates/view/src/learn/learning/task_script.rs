@@ -2,7 +2,7 @@
 
 use super::{Learning, OpenTask};
 use crate::learn::player::Player;
-use crate::learn::script_start::{LoadedChallenge, Task};
+use crate::learn::script_start::LoadedChallenge;
 use crate::learn::visit::dropped_file;
 use crate::share::storyboard::is_lesson_or_challenge;
 use raftglass_run::student_result::name_of_file;
@@ -31,13 +31,6 @@ impl Learning {
             Some(loaded) => Some(&loaded.challenge.script.lines),
             None => Some(self.player.as_ref()?.script_player.lines()),
         }
-    }
-
-    /// Returns whether the open task is a lesson or challenge that is not built in.
-    pub fn has_custom_task(&self) -> bool {
-        let task = self.player.as_ref().and_then(|player| player.start.task.as_ref());
-        matches!(task, Some(Task::CustomLesson(_)))
-            || self.loaded_challenge().is_some_and(|loaded| loaded.card.is_none())
     }
 
     /// Returns the lesson or challenge that the run comes from, if any.
