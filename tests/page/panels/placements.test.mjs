@@ -102,3 +102,33 @@ test("logs alone at the side stay there, and the tabs of panels that join them d
   assert.deepEqual(await docks(page), ["details,events,network,logs*", ""]);
   assert.deepEqual(await faultsOf(page), []);
 });
+
+test("the button that arranges the panels stays when none is at the side, and when all are hidden", async (t) => {
+  const { page } = await openCluster(t, { query: "?seed=11&paused", panels: true, context: LAPTOP });
+  const standard = await docks(page);
+  const button = page.getByRole("button", { name: "Panels", exact: true });
+  for (const [placement, titles] of [["Bottom", Object.values(TITLES)], ["Hidden", Object.values(TITLES)], ["Hidden", ["Logs"]]]) {
+    await openDialog(page);
+    for (const title of titles) await row(page, title).getByText(placement, { exact: true }).click();
+    await page.keyboard.press("Escape");
+    assert.equal((await docks(page))[0], "");
+    assert.ok(await button.isVisible(), `${titles}: ${placement}`);
+    // In Rules, a pinned button covers the list on purpose.
+    if (placement === "Bottom") await page.getByRole("button", { name: "Events", exact: true }).click();
+    assert.deepEqual(await faultsOf(page), []);
+  }
+  await openDialog(page);
+  await page.getByRole("button", { name: "Reset" }).click();
+  await page.keyboard.press("Escape");
+  assert.deepEqual(await docks(page), standard);
+});
+
+test("a figure has that button only if its author has put a panel at the side", async (t) => {
+  const { page, url } = await openCluster(t, { query: "?embed&seed=11&paused&panels=events;logs", context: LAPTOP });
+  const button = page.getByRole("button", { name: "Panels", exact: true });
+  await place(page, "Events", "Hidden");
+  assert.ok(await button.isVisible());
+  await page.goto(url.replace("events;logs", ";logs,diagram"));
+  await page.locator('[data-panel="diagram"]').waitFor();
+  assert.equal(await button.count(), 0);
+});

@@ -17,7 +17,7 @@ use crate::page::stage::last_command::LastCommand;
 use crate::page::stage::logs::{self, Logs};
 use crate::page::stage::narration::Marks;
 use crate::page::stage::ring::Stage;
-use raftglass_embed::{self as embed, Dock, Options, Panel};
+use raftglass_embed::{self as embed, Dock, Layout, Options, Panel};
 use raftglass_raft::Index;
 use raftglass_run::Persistence;
 use raftglass_script::script::{Concept, Detail};
@@ -80,8 +80,8 @@ impl OpenRun {
                     </div>
                 </main>
                 if self.shows_panels() {
-                    { self.dock(Dock::Bottom, loading) }
-                    { self.dock(Dock::Side, loading) }
+                    { self.dock(Dock::Bottom, options, loading) }
+                    { self.dock(Dock::Side, options, loading) }
                 }
                 if is_playable {
                     { self.slot(Slot::FigureBar) }
@@ -276,9 +276,24 @@ impl OpenRun {
         format!("?{}", Options { servers, seed, script, language, theme, ..Options::default() }).into()
     }
 
-    /// Renders a dock, unless it has no panels. The logs are on the stage, so a dock with them in front is closed.
-    fn dock(&self, dock: Dock, loading: Loading) -> Html {
-        let Some(front) = self.layout.front(dock) else { return Html::default() };
+    /// Returns the dock with the button that arranges the panels. A figure that was given no side dock has none.
+    fn arranging_dock(&self, options: &Options) -> Option<Dock> {
+        let has_side = |layout: &Layout| layout.front(Dock::Side).is_some();
+        match &options.panels {
+            _ if has_side(&self.layout) => Some(Dock::Side),
+            Some(given) if options.embed && !has_side(given) => None,
+            _ => Some(Dock::Bottom),
+        }
+    }
+
+    /// Renders a dock, unless it is empty. The logs are on the stage, so a dock with them in front is closed.
+    fn dock(&self, dock: Dock, options: &Options, loading: Loading) -> Html {
+        let arranges = self.arranging_dock(options) == Some(dock);
+        let front = match self.layout.front(dock) {
+            Some(front) => front,
+            None if arranges => Panel::Logs,
+            None => return Html::default(),
+        };
         let class =
             format!("dock {} shows-{}", if dock == Dock::Side { "side" } else { "bottom" }, front.name());
         html! {
@@ -286,7 +301,7 @@ impl OpenRun {
                 if let Some(panels) = lazy::loaded().panels.filter(|_| front != Panel::Logs) {
                     { (panels.resize_handle)(self.layout, dock, &self.on) }
                 }
-                { part(Tabs { layout: self.layout, dock, on: self.on.clone() }) }
+                { part(Tabs { layout: self.layout, dock, arranges, on: self.on.clone() }) }
                 { match front {
                     Panel::Logs => Html::default(),
                     _ if self.level < Level::Panels => loading.panel(&self.on),

@@ -13,12 +13,14 @@ use yew::{Callback, Html, html};
 pub struct Tabs {
     pub layout: Layout,
     pub dock: Dock,
+    /// Whether the bar ends with the button that opens the *Panels* dialog.
+    pub arranges: bool,
     pub on: Callback<Msg>,
 }
 
 impl Part for Tabs {
     fn view(&self) -> Html {
-        let Tabs { layout, dock, on } = self;
+        let Tabs { layout, dock, arranges, on } = self;
         let tab = |panel: Panel| {
             // The logs are on the stage. Bringing them to the front closes the dock's open panel.
             if panel == Panel::Logs {
@@ -39,7 +41,7 @@ impl Part for Tabs {
         html! {
             <nav class="tabs" aria-label={if *dock == Dock::Side { text::DOCK_SIDE } else { text::DOCK_BOTTOM }}>
                 { for layout.panels(*dock).map(tab) }
-                if *dock == Dock::Side {
+                if *arranges {
                     { icon_button("quiet bare choose-panels", text::PANELS, icons::MORE, None, on, Msg::Dialog(Some(Dialog::Panels))) }
                 }
             </nav>
