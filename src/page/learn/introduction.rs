@@ -1,9 +1,12 @@
 //! The card of the introduction, which a first visit shows.
 
+use super::card::shows_links;
+use crate::page::common::dom::single_file;
 use crate::page::common::message::Msg;
 use crate::page::common::message::open_request::{OpenOptions, OpenRequest, RunSource};
 use crate::page::common::opening;
 use crate::page::common::widgets::memoized_component::{Part, on_click};
+use raftglass_text::learn::course::article_path;
 use raftglass_text::learn::introduction::{self as text, Moment};
 use raftglass_view::learn::introduction::with_single_candidate;
 use std::rc::Rc;
@@ -14,6 +17,15 @@ pub fn restart_msg() -> Msg {
     let setup = with_single_candidate(opening::default_setup(opening::random_seed()));
     let options = OpenOptions { starts_introduction: true, ..OpenOptions::default() };
     OpenRequest { source: RunSource::New(Rc::new(setup)), options }.into()
+}
+
+/// Renders the link to the article. The single file does not contain the article.
+pub fn article_link() -> Html {
+    html! {
+        if shows_links() && !single_file::is_active() {
+            <a class="article-link" href={article_path()} target="_blank">{ text::ARTICLE }</a>
+        }
+    }
 }
 
 /// The card with the introduction's current step and its buttons.
@@ -29,12 +41,14 @@ pub struct IntroductionCard {
     pub guess: Option<bool>,
     /// The label of the button that opens the first lesson, at the last step.
     pub lesson: Option<AttrValue>,
+    /// The link to the article, at the last step.
+    pub article: Html,
     pub on: Callback<Msg>,
 }
 
 impl Part for IntroductionCard {
     fn view(&self) -> Html {
-        let IntroductionCard { moment, last, beat, can_go_back, guess, lesson, on } = self;
+        let IntroductionCard { moment, last, beat, can_go_back, guess, lesson, article, on } = self;
         let button = |class: &'static str, label: AttrValue, key: Option<&'static str>, msg: Msg| {
             html! {
                 <button type="button" {class} aria-keyshortcuts={key} onclick={on_click(on, msg)}>
@@ -69,6 +83,7 @@ impl Part for IntroductionCard {
                         <b>{ text::PITCH }</b>
                     }
                     <span>{ text::progress(moment.step(), last.step()) }</span>
+                    { article.clone() }
                 </p>
                 <p class="says" aria-live="polite">
                     if let Some(lost) = *guess {

@@ -321,6 +321,22 @@ for (const [name, viewport] of [["a phone", { width: 390, height: 844 }], ["a sm
   });
 }
 
+test("only the last step links to the article, which opens beside it", async (t) => {
+  const { page, context } = await openCluster(t, { context: { viewport: { width: 390, height: 664 } } });
+  const link = introduction(page).getByRole("link", { name: "Article: Raft in ten minutes" });
+  await until(page, /reload this page/);
+  assert.equal(await link.count(), 0);
+  await page.reload();
+  await advanceUntil(introduction(page).getByText("x is 5 again"));
+  await link.waitFor();
+  assert.equal(await link.getAttribute("href"), "learn/raft/index.html");
+  assert.deepEqual(await violations(page), []);
+  const [article] = await Promise.all([context.waitForEvent("page"), link.click()]);
+  await article.getByRole("heading", { name: "Raft in ten minutes" }).waitFor();
+  await settled(page);
+  assert.match(await sentence(page, "nothing yet"), /x is 5 again/);
+});
+
 test("without storage, it ends before the reload", async (t) => {
   const before = (page) => page.addInitScript(() => Object.defineProperty(window, "localStorage", { get() { throw new DOMException("", "SecurityError"); } }));
   const { page, cluster } = await openCluster(t, { before });

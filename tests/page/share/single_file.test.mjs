@@ -6,10 +6,12 @@ import { basename } from "node:path";
 import { test } from "node:test";
 import { Cluster, allCommitted } from "../harness/cluster.mjs";
 import { dropFile } from "../harness/drop.mjs";
+import { STEP_MS, advance } from "../harness/frames.mjs";
 import { raftglass } from "../harness/native.mjs";
 import { bootState } from "../harness/open.mjs";
 import { openShare } from "../harness/share.mjs";
 import { SINGLE_FILE, offlineProfile, savePage } from "../harness/single-file.mjs";
+import { soon } from "../harness/soon.mjs";
 import { card, press, shows } from "../harness/tasks.mjs";
 
 const MARKUP = `</script><script>document.title = 'ran'</script><!-- {archive} $& 日志`;
@@ -61,4 +63,16 @@ test("a dropped lesson is handed out, stays text, resumes in a later visit, and 
   const code = await card(second).getByLabel("Result code").inputValue();
   assert.match(code, /^answers=run-2-/);
   assert.match(await raftglass(["result", file, code]), /ok: 1 of 1/);
+});
+
+test("the introduction ends without a link to the article, which the file lacks", async (t) => {
+  const page = await (await offlineProfile(t))(SINGLE_FILE);
+  const introduction = page.getByRole("region", { name: "Introduction" });
+  const last = introduction.getByRole("button").last();
+  await soon(() => last.innerText(), "Try it yourself", async () => {
+    await advance(page, 6 * STEP_MS);
+    if ((await last.innerText()) !== "Try it yourself") await last.click();
+  });
+  await introduction.getByRole("button", { name: "Start lesson 1" }).waitFor();
+  assert.equal(await introduction.getByRole("link").count(), 0);
 });

@@ -2,7 +2,7 @@
 
 use super::OpenRun;
 use crate::page::app::lazy;
-use crate::page::app::tools::RunEvent;
+use crate::page::app::tools::{RunEvent, Slot};
 use crate::page::common::browser::PageSession;
 use crate::page::common::message::{Msg, Selection};
 use crate::page::common::widgets::buttons::Button;
@@ -16,6 +16,7 @@ use raftglass_text::learn::introduction::Moment;
 use raftglass_view::common::keys::Command;
 use raftglass_view::learn::introduction::{Bookmark, FOLLOWED_BY_EYE, FirstMinute, LEAD, Pace, page_classes};
 use raftglass_view::stage::narration::Beat;
+use yew::Html;
 
 /// The state of the introduction that a first visit shows.
 pub struct Introduction {
@@ -320,6 +321,7 @@ impl OpenRun {
             last: self.last_moment(),
             beat: self.beat_sentence(),
             lesson: is_last.then(lesson_button).flatten().map(|button| button.label),
+            article: if is_last { self.slot(Slot::ArticleLink) } else { Html::default() },
             on,
         })
     }
