@@ -4,8 +4,22 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { settled } from "../harness/activity.mjs";
 import { openCluster } from "../harness/open.mjs";
+import { command } from "../harness/tasks.mjs";
 
-const DESTINATIONS = { print: ".dialog.learn .practice-print", chaos: ".dock.shows-network" };
+const DESTINATIONS = {
+  print: ".dialog.learn .practice-print",
+  chaos: ".dock.shows-network",
+  "random faults": ".dock.shows-network",
+  "Ask 1000 runs": ".dock.shows-rules",
+  linearizable: ".dock.shows-clients",
+  "space-time diagram": ".dock.shows-diagram",
+  "hide logs": ".dialog .arranging",
+  "hide the logs": ".dialog .arranging",
+  "result code": ".dialog .share",
+  "get started": ".dialog.learn .course-article",
+  "Getting started": ".dialog.learn .course-article",
+  "get help": ".dialog.learn",
+};
 
 for (const [word, selector] of Object.entries(DESTINATIONS)) {
   test(`“${word}” leads to its place, and leaves the run as it is`, async (t) => {
@@ -29,4 +43,13 @@ test("“exam” still leads to practice questions first", async (t) => {
   await page.getByRole("combobox", { name: "Question or command" }).fill("exam");
   await settled(page);
   assert.match(await page.getByRole("dialog").getByRole("option").first().innerText(), /^Practice/);
+});
+
+test("a client's command is sent although its words are search words", async (t) => {
+  const { page, cluster } = await openCluster(t, { query: "?seed=33&speed=10" });
+  await cluster.leader();
+  for (const line of ["get course", "del seed"]) {
+    await command(page, line);
+    await cluster.answered(new RegExp(`^${line}: `));
+  }
 });

@@ -1,10 +1,13 @@
 //! Synonyms for the command palette's search. They are never shown.
+//!
+//! A part between commas that is typed in full is a search, even if it is also a client's command or a script line.
 
 use crate::Label;
 
 pub const NEW_RUN: Label =
     label!("reset restart start over clear delete seed number of servers add more 3 5 7 servers");
-pub const SHARE: Label = label!("save download export open load import upload a file copy link url");
+pub const SHARE: Label =
+    label!("save download export open load import upload a file copy link url web page grade result codes");
 pub const DEBUG: Label =
     label!("open a trace go test fails failing lab 6.5840 6.824 hook check log bug error");
 pub const WRITE_RAFT: Label =
@@ -13,14 +16,17 @@ pub const EMBED: Label = label!("iframe html website course");
 pub const SETTINGS: Label = label!("options preferences slow network speed delay packet time");
 pub const SPEED: Label = label!("speed of the animation, slow down, speed up");
 pub const PAST: Label = label!("history go back in time travel rewind");
-pub const LEARN: Label = label!("tutorial help course lessons paper");
+pub const LEARN: Label = label!("get started, get help, tutorial course lessons paper");
 pub const INTRODUCTION: Label = label!("tutorial help tour guide first things to try");
 pub const PRACTICE: Label = label!("exam quiz test questions");
 pub const PRINT: Label = label!("print sheets");
 pub const FULL_SCREEN: Label = label!("zoom larger projector");
 pub const KEYS: Label = label!("help hotkeys");
 pub const SAFETY: Label = label!("invariants properties bugs");
-pub const NETWORK: Label = label!("chaos");
+pub const NETWORK: Label = label!("chaos random faults");
+pub const CLIENTS: Label = label!("linearizable requests duplicate table");
+pub const DIAGRAM: Label = label!("space-time");
+pub const PANELS: Label = label!("hide logs, move dock layout");
 pub const LOGS: Label = label!("state machine entries");
 
 /// Returns the search synonyms of a script command, or an empty string if it has none.

@@ -69,6 +69,7 @@ struct Entry {
     name: String,
     /// The stems of the name and its synonyms.
     stems: Vec<String>,
+    synonyms: &'static str,
     /// The name, synonyms, description and indexed questions, one per line.
     text: String,
     /// The name of the FAQ entry, if this is one.
@@ -96,6 +97,7 @@ impl Index {
             Entry {
                 name: name.to_lowercase(),
                 stems: stems(&format!("{name} {synonyms}")),
+                synonyms,
                 text: format!("{name}\n{synonyms}\n{about}"),
                 answer: question.map(|question| question.name),
                 is_lesson: question.is_none() && !about.is_empty(),
@@ -109,6 +111,13 @@ impl Index {
         [CRASH_THE_LEADER, CUT_THE_NETWORK]
             .iter()
             .any(|fault| fault.as_str().to_lowercase() == self.entries[number].name)
+    }
+
+    /// Returns whether the query is a whole phrase of a command's synonyms, such as “get started”.
+    pub(crate) fn has_phrase(&self, query: &str) -> bool {
+        let query = query.split_whitespace().collect::<Vec<_>>().join(" ");
+        let mut phrases = self.entries.iter().flat_map(|entry| entry.synonyms.split_terminator(", "));
+        phrases.any(|phrase| phrase.eq_ignore_ascii_case(&query))
     }
 
     pub(crate) fn add_questions(&mut self, file: &str) {

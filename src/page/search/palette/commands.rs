@@ -13,7 +13,7 @@ use raftglass_text::embedding::{EMBED, presenter};
 use raftglass_text::learn::introduction::AGAIN;
 use raftglass_text::learn::lessons::{LEARN, LESSONS};
 use raftglass_text::learn::{challenges, course, practice_ui};
-use raftglass_text::panels::events;
+use raftglass_text::panels::{events, rules};
 use raftglass_text::search::faq::QUESTIONS;
 use raftglass_text::search::palette::page_commands as names;
 use raftglass_text::search::{palette, palette as text, synonyms};
@@ -110,6 +110,9 @@ pub fn all(run: &RunState, has_storyboard: bool) -> Vec<PageCommand> {
             Panel::Promises => shown.synonyms(synonyms::SAFETY),
             Panel::Network => shown.synonyms(synonyms::NETWORK),
             Panel::Logs => shown.synonyms(synonyms::LOGS),
+            Panel::Clients => shown.synonyms(synonyms::CLIENTS),
+            Panel::Diagram => shown.synonyms(synonyms::DIAGRAM),
+            Panel::Rules => shown.synonyms(rules::QUESTIONS),
             _ => shown,
         }
     }));
@@ -119,7 +122,7 @@ pub fn all(run: &RunState, has_storyboard: bool) -> Vec<PageCommand> {
     if has_storyboard {
         all.push(dialog(storyboard::STORYBOARD, "", Dialog::Storyboard).synonyms(storyboard::SYNONYMS));
     }
-    all.push(dialog(names::PANELS, "", Dialog::Panels));
+    all.push(dialog(names::PANELS, "", Dialog::Panels).synonyms(synonyms::PANELS));
     all.retain(|command| !crate::page::common::message::exits::is_disabled(&command.msg));
     all
 }

@@ -96,6 +96,23 @@ fn synonyms_find_commands_and_script_verbs() {
 }
 
 #[test]
+fn phrase_of_synonyms_is_a_search_although_it_could_be_run() {
+    let names =
+        [CommandName { synonyms: "get started, hide logs, course", ..CommandName::new("Learn".to_owned()) }];
+    let mut palette = Palette::new(&names, Vec::new(), &surroundings());
+    let mut enter = |line: &str| {
+        palette.typed(line.to_owned(), line.len(), &surroundings());
+        palette.enter(&surroundings())
+    };
+    for line in ["get started", " get  Started ", "hide logs"] {
+        assert_eq!(enter(line), KeyResult::Page(0), "{line}");
+    }
+    for line in ["get start", "get course"] {
+        assert_eq!(enter(line), KeyResult::Run(line.to_owned()));
+    }
+}
+
+#[test]
 fn shows_parse_error_only_without_suggestions() {
     let palette = typed("crush S1");
     assert!(palette.rows().is_empty());
