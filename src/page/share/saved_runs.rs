@@ -3,6 +3,7 @@
 use super::run_cleanup::is_disposable;
 use crate::page::common::browser::task_runs::Browser;
 use crate::page::common::browser::{self, WebStorage, run_header};
+use crate::page::common::dom::query;
 use crate::page::common::message::{Msg, SavedRunsStatus};
 use crate::page::common::widgets::memoized_component::{Part, on_click, on_event};
 use crate::page::learn::task_resumption;
@@ -104,7 +105,7 @@ impl Part for SavedRunList {
         let only_open = runs.iter().all(|run| run.open);
         html! {
             <section class="saved">
-                <h3>{ text::SAVED_RUNS }</h3>
+                <h3 tabindex="-1">{ text::SAVED_RUNS }</h3>
                 if let Some(problem) = problem {
                     <p role="alert"><strong>{ problem }</strong></p>
                 } else {
@@ -186,7 +187,14 @@ fn select_all(event: Event) {
 }
 
 fn delete_selected(event: MouseEvent) -> Option<Msg> {
-    let chosen = checkboxes(&event.target_dyn_into::<Element>()?, ":checked");
+    let button = event.target_dyn_into::<Element>()?;
+    let chosen = checkboxes(&button, ":checked");
     let runs: Vec<RunId> = chosen.iter().filter_map(|checkbox| RunId::new(&checkbox.value())).collect();
-    (!runs.is_empty()).then(|| Msg::DeleteRuns(runs))
+    if runs.is_empty() {
+        return None;
+    }
+    // The button disappears with the runs, and so does the whole list if it becomes empty.
+    let keeps_rows = chosen.len() < checkboxes(&button, "").len();
+    query::find(if keeps_rows { ".saved h3" } else { ".new-run select" }).inspect(query::focus);
+    Some(Msg::DeleteRuns(runs))
 }

@@ -113,3 +113,14 @@ test("Back to a deleted run says that it opens a new one", async (t) => {
   await page.goBack();
   await page.getByRole("alert").filter({ hasText: "That run was deleted" }).waitFor();
 });
+
+test("after a deletion by keyboard, the focus is on the list's heading", async (t) => {
+  const { dialog, rows } = await openWithRuns(t, ["", "local-reads=on"]);
+  for (const count of [2, 1]) {
+    await dialog.getByRole("checkbox", { name: /seed 5/ }).first().check();
+    await dialog.getByRole("button", { name: "Delete selected" }).press("Enter");
+    await dialog.getByRole("button", { name: "Delete", exact: true }).press("Enter");
+    await soon(() => rows.filter({ hasText: "seed 5" }).count(), count - 1);
+    assert.deepEqual(await dialog.locator(":focus").allInnerTexts(), ["Saved in this browser"]);
+  }
+});
