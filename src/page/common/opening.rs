@@ -235,6 +235,8 @@ pub fn opening_notice(session: &PageSession) -> Option<Notice> {
         // The narration tells that the servers have restarted.
         OpenResult::New | OpenResult::Resumed => None,
         OpenResult::Changed { cells } => Some(text::resumed_changed(cells).into()),
+        // A view has the notice that it is not saved instead.
+        OpenResult::Copied if session.persistence() == Persistence::Memory(MemoryOnlyReason::View) => None,
         OpenResult::Copied => Some(text::COPIED.into()),
         OpenResult::FromDisks => Some(text::FROM_DISKS.into()),
         // A shared run has a permanent banner instead.

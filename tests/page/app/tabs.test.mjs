@@ -177,3 +177,12 @@ test("two frames of one tab do not write the same run of it", async (t) => {
   }));
   assert.notEqual(one, other, "one of them has the run");
 });
+
+test("viewing another tab's run has one notice", async (t) => {
+  const { context, url, cluster } = await openCluster(t, { query: QUERY });
+  const index = await cluster.commit("set x 5");
+  const second = await another(context, url);
+  await second.getByRole("button", { name: "View without saving" }).click();
+  await hasEntry(new Cluster(second), index);
+  assert.deepEqual(await second.locator(".notices .notice > span").allInnerTexts(), ["This shows the run of the other tab up to now. It is not saved here."]);
+});
