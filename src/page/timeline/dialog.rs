@@ -70,6 +70,8 @@ impl Timeline {
         if let Some(travel) = self.access.travel_mut() {
             travel.delete(run.session, branch);
         }
+        // Its button may lead to the deleted branch.
+        self.notice = None;
         self.edit_dialog(|dialog| dialog.deleting = None);
         self.branches_changed(run, None);
         self.begin_comparison(run);

@@ -145,3 +145,16 @@ test("Side by side shows the commands of entries that have the same index and te
   await press("500 ms");
   await soon(() => dialog.locator(".tl-compare tbody tr").first().locator(".tl-entry").allInnerTexts(), ["1:1", "2:1 x=2", "1:1", "2:1 x=9"]);
 });
+
+test("deleting a branch removes the notice whose button leads to it", async (t) => {
+  const { page, press } = await openAfter(t, "elect S1\nwait 4s");
+  await branchOff(page, 0.5, 2);
+  await openPlaces(page);
+  await press("Open branch 1");
+  const notice = page.locator(".tl-notice", { hasText: "Switched to branch 1" });
+  await notice.waitFor();
+  await press("Delete branch 2");
+  await press("Delete branch 2");
+  await page.getByRole("button", { name: "Delete branch 2" }).waitFor({ state: "detached" });
+  assert.equal(await notice.count(), 0);
+});
