@@ -33,7 +33,7 @@ pub fn command_in_short(payload: &Payload, max_width: usize) -> String {
         ["incr", key] => format!("{key}+1"),
         ["cas", key, old, new] => format!("{key}:{old}→{new}"),
         _ if is_lookalike(&full) => format!("“{}”", words.join(" ")),
-        _ => full,
+        _ => words.join(" "),
     };
     if display_width(&short) <= max_width {
         return short;
@@ -85,6 +85,7 @@ mod tests {
             ("cas x 5 6", "x:5→6"),
             ("set colour red", "colou…"),
             ("c1#3 incr x", "x+1"),
+            ("c2#2 set x \"a b\"", "set x…"),
             ("hello", "hello"),
             ("x=7", "“x=7”"),
             ("c1#3 x+1", "“x+1”"),
