@@ -117,6 +117,7 @@ test("the way of each command is shown: who was asked, who sent it on, what is i
     assert.match(copies.at(0), /^#2\s*✓\s*, .*committed and executed$/);
     assert.match(copies.at(-1), /^#4\s*⊘\s*, .*not executed again/);
     assert.match(await retried.innerText(), /Sent 2 times, 2 times in the log, executed once/);
+    assert.match(await page.getByText("↪ redirected,").innerText(), /; \? read without a log entry$/);
     assert.match(await retried.locator(".asked-way").innerText(), /^sent to\s+S3\s+says that S1 is the leader\s+↪\s*redirected to\s+S1[\s\S]*↻\s*retried at\s+S2/);
   });
 

@@ -74,7 +74,7 @@ pub const DUPLICATES_WHY: Label = label!(
 );
 
 pub const SIGNS: Label = label!(
-    "↪ redirected, ↻ retried after a timeout, ✗ lost; #7 ✓ executed at index 7, ⊘ duplicate, not executed"
+    "↪ redirected, ↻ retried after a timeout, ✗ lost; #7 ✓ executed at index 7, ⊘ duplicate, not executed; ? read without a log entry"
 );
 /// Accessible name of the list of servers that a command was sent to.
 pub const WAY: Label = label!("Servers it was sent to");
