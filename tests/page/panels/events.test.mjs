@@ -188,3 +188,12 @@ expect violated LeaderCompleteness S5`;
   const listed = (await rows(page)).filter(({ kind }) => kind === "Violations");
   assert.deepEqual([listed[0].ahead, listed.at(-1).present], [true, true]);
 });
+
+test("a write is found as the logs abbreviate it", async (t) => {
+  const script = 'raftglass servers=3\nelect S1\npropose S1 "set x 7"\nask c2 "set y 7"\nwait 100ms';
+  const { page } = await openCluster(t, { query: `?paused&at=end&panels=events;logs&script=${encodeURIComponent(script)}` });
+  await page.getByRole("searchbox", { name: "Search events" }).fill("X=7");
+  await rendered(page);
+  const found = await untilRows(page, (rows) => rows.length > 0, "the write");
+  assert.deepEqual(found.filter(({ told }) => !told.includes("set x 7")), []);
+});

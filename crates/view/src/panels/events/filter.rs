@@ -56,7 +56,11 @@ impl Filter {
         let Sentence { sentence, section, .. } = line.sentence();
         let searchable =
             format!("{sentence} {section} {}", text::panels::events::kind(line.kind)).to_lowercase();
-        self.words.to_lowercase().split_whitespace().all(|word| searchable.contains(word))
+        self.words.to_lowercase().split_whitespace().all(|word| {
+            // The logs abbreviate `set x 7` as `x=7`.
+            let write = word.split_once('=').map(|(key, value)| format!("set {key} {value}"));
+            searchable.contains(word) || write.is_some_and(|write| searchable.contains(&write))
+        })
     }
 }
 
