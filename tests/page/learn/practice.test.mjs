@@ -189,3 +189,19 @@ test("the quiz of the user study is asked to its end, and says how its students 
   assert.deepEqual(await rows.nth(7).locator("th, td").allInnerTexts(), ["7. An old leader", "Wrong", "7 of 45"]);
   assert.deepEqual(await violations(page), []);
 });
+
+test("a number is accepted as people type it, and other text is explained", async (t) => {
+  const { page } = await openCluster(t, { query: "?practice=applied-1-5" });
+  const field = card(page).locator(".number-answer input");
+  await advanceUntil(field);
+  for (const [typed, isNumber] of [["５", true], ["abc", false], ["2.0", true], ["2.5", false], ["-1", false], [" 2,0", true]]) {
+    await field.fill(typed);
+    await settled(page);
+    const hints = await card(page).getByRole("status").filter({ hasText: "Type a whole number." }).count();
+    assert.deepEqual([await button(page, "Answer").isEnabled(), hints], [isNumber, isNumber ? 0 : 1], typed);
+  }
+  await button(page, "Answer").click();
+  await advanceUntil(card(page).locator(".verdict"));
+  await page.reload();
+  await soon(() => field.inputValue(), "2");
+});

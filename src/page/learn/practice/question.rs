@@ -7,6 +7,7 @@ use crate::page::common::run_state::RunState;
 use crate::page::learn::card_focus::{CardFocus, Scroll};
 use crate::page::learn::next_task::{record_answer, record_series};
 use crate::page::timeline::emit_deferred;
+use raftglass_input::half_width;
 use raftglass_practice::{Answer, Answers, Question, Series};
 use raftglass_script::script::{PlayerState, ScriptPlayer};
 use raftglass_view::learn::platform::RunNotes as _;
@@ -203,11 +204,18 @@ fn fields(answer: Option<&Answer>) -> (Vec<usize>, String) {
     }
 }
 
+/// Parses a whole number, which may have full-width digits or a fraction of zero, as in `2.0`.
+fn whole_number(typed: &str) -> Option<u64> {
+    let typed: String = typed.trim().chars().map(half_width).collect();
+    let (whole, fraction) = typed.split_once(['.', ',']).unwrap_or((&typed, ""));
+    if fraction.bytes().all(|digit| digit == b'0') { whole.parse().ok() } else { None }
+}
+
 impl QuestionView {
     /// Returns the selected or typed answer, if it can be submitted.
     pub fn draft(&self) -> Option<Answer> {
         match self.posed.question.answers {
-            Answers::Number { .. } => self.typed.trim().parse().ok().map(Answer::Number),
+            Answers::Number { .. } => whole_number(&self.typed).map(Answer::Number),
             _ if self.chosen.is_empty() => None,
             _ => Some(Answer::Chosen(self.chosen.clone())),
         }

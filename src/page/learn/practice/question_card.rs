@@ -107,12 +107,14 @@ impl QuestionView {
                 let field = event.target_dyn_into::<HtmlInputElement>()?;
                 Some(TaskMsg::Type(field.value()))
             });
+            let is_invalid = self.draft().is_none() && !typed.trim().is_empty();
             return html! {
                 <p class="number-answer">
                     <label>{ practice_ui::NUMBER }{" "}
                         <input inputmode="numeric" autocomplete="off" maxlength="4" value={typed.clone()}
                             readonly={answer.is_some()} oninput={on_input} aria-describedby="question" />
                     </label>
+                    { " " }<span class="hint" role="status">{ is_invalid.then_some(practice_ui::NOT_A_NUMBER) }</span>
                 </p>
             };
         }
