@@ -48,6 +48,8 @@ impl EmbeddingTool {
         let address = format!("{}?{}", site.page, settings.preview());
         // The single file has no `embed.js` beside it, and makes no requests, not even for a preview.
         let is_single_file = single_file::is_active();
+        // Web servers reject a long URL, also for the preview. The element passes its script in another way.
+        let is_long = address.len() > LONG_URL_CHARS;
         let mut contents = vec![(EmbeddedContent::Cluster, text::CLUSTER), (EmbeddedContent::Run, text::RUN)];
         contents.extend(settings.source.has_script().then_some((EmbeddedContent::Script, text::SCRIPT)));
         let mut forms =
@@ -62,7 +64,7 @@ impl EmbeddingTool {
         html! {
             <section class="embedding" aria-labelledby="dialog-title">
                 { dialog_header(text::EMBED, on) }
-                if !is_single_file {
+                if !is_single_file && !is_long {
                     <Preview address={address.clone()} language={raftglass_text::language()} />
                 }
                 <div class="embedding-code">
@@ -75,7 +77,7 @@ impl EmbeddingTool {
                     } else {
                         <p class="hint">{ hint }</p>
                     }
-                    if address.len() > LONG_URL_CHARS {
+                    if is_long && settings.form != Form::Element {
                         <p class="bad">{ text::length(address.len(), true) }</p>
                     }
                     <CopyField label={text::COPY_AS} text={settings.code(&site)} rows=4 copy={text::COPY} class="main"

@@ -134,6 +134,19 @@ test("the dialog warns about a local URL, and a hosted single file offers no ele
   await context.unrouteAll({ behavior: "ignoreErrors" });
 });
 
+test("a lesson that is too long for a URL has no preview, and a warning only where the URL is used", async (t) => {
+  const { page } = await openApp(t, "?paused");
+  await dropFile(page, `${LESSON}\n${"// A remark that makes the lesson long.\n".repeat(250)}`);
+  await shows(page, FIRST_NOTE);
+  const dialog = await openDialog(page);
+  for (const [form, start, warnings] of [["<raft-glass>", /^<script/, 0], ["link", /^http/, 1], ["iframe", /^<iframe/, 1]]) {
+    await choose(page, "Copy as", form);
+    await soon(() => code(page), start);
+    assert.equal(await dialog.locator(".bad", { hasText: "characters" }).count(), warnings, form);
+  }
+  assert.equal(await dialog.locator("iframe").count(), 0);
+});
+
 test("where the host's policy forbids frames, the dialog says so", async (t) => {
   const { page } = await openCluster(t, { query: "?paused&seed=7", troublesExpected: true });
   const dialog = await openDialog(page);
