@@ -220,7 +220,9 @@ class RaftGlass extends HTMLElement {
     const add = (name, value) => query.push(`${name}=${encodeURIComponent(value)}`);
     for (const name of SWITCHES) if (this.hasAttribute(name)) query.push(name);
     for (const name of VALUES) if (this.hasAttribute(name)) add(name, this.getAttribute(name));
-    if (/^[a-z0-9-]{1,40}$/.test(this.id)) add("id", this.id);
+    // Any id is valid in HTML, so the frame gets an unsuitable one, and reports it, only if the run is to be saved.
+    const isSaved = ["named", "session"].includes(this.getAttribute("persist"));
+    if (this.id && (isSaved || /^[a-z0-9-]{1,40}$/.test(this.id))) add("id", this.id);
     if (script) add(parameter, script);
     const run = this.hasAttribute("run") ? `#run=${this.getAttribute("run")}` : "";
     return `${PAGE.origin === "null" ? PAGE.href : PAGE.origin + PAGE.pathname}?${query.join("&")}${run}`;

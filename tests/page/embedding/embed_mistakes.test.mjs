@@ -105,3 +105,11 @@ test("the next call fetches again what could not be fetched, and what was refuse
     assert.notEqual(result.servers[0].role, "stopped");
   }
 });
+
+test("an id that cannot name a saved run is reported, but only if the run is to be saved", async (t) => {
+  const { page } = await openWith(t, [["Fig_3", `persist="named"`], ["Fig_4", `persist="none"`], ["Fig_5"]]);
+  for (const id of ["Fig_3", "Fig_4", "Fig_5"]) await call(page, id, "state");
+  const errors = await page.evaluate(() => globalThis.told.filter(({ name }) => name === "error").map(({ id, message }) => `${id} ${message}`));
+  assert.match(errors.join("\n"), /^Fig_3 .*id=Fig_3.*a–z, 0–9 and -/m);
+  assert.deepEqual(errors.filter((error) => !error.startsWith("Fig_3")), []);
+});
