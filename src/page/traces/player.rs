@@ -66,6 +66,9 @@ pub struct Props {
     /// Receives the name of the event whose handler took the wrong step, if that is known.
     #[prop_or_default]
     pub on_handler: Callback<&'static str>,
+    /// The element that explains the wrong step. If it does not fit on the screen with the ring, it stays in sight instead.
+    #[prop_or_default]
+    pub explanation: NodeRef,
 }
 
 /// Never equal: a trace is too large to compare, and the player memoizes its parts.
@@ -256,6 +259,7 @@ impl Component for RunPlayer {
         } else if first_render && run.playback.mistake_at(run.position).is_some() {
             reveal(&self.root, ".stage");
             reveal(&self.root, ".logs");
+            ctx.props().explanation.cast::<Element>().inspect(scroll_to);
         }
     }
 

@@ -154,7 +154,7 @@ fn shown_test(panel: &TestsPanel, link: &Link) -> Html {
     let test = panel.results.shown;
     let ((class, state), name) = (state(panel, test), name_of(test));
     html! {
-        <div class={classes!("tests-shown", class.clone())}>
+        <div class={classes!("tests-shown", class.clone())} ref={&panel.card}>
             <header>
                 <h2 class={classes!("tests-sign", class)}>{ name }{ " " }<small>{ state }</small></h2>
                 if test != SAFETY {
@@ -238,7 +238,7 @@ fn recording(panel: &TestsPanel, link: &Link) -> Html {
             return html! {
                 <div class="tests-run">
                     <RunPlayer key={serial} trace={trace.clone()} test=0 judgement={judgement.clone()} is_of_program=true
-                        on_handler={link.callback(move |handler| TestsMsg::Handler(serial, handler))} />
+                        explanation={&panel.card} on_handler={link.callback(move |handler| TestsMsg::Handler(serial, handler))} />
                 </div>
             };
         }

@@ -81,6 +81,8 @@ pub struct TestsPanel {
     /// The reason why the tests cannot run.
     pub error: Option<Label>,
     pub root: NodeRef,
+    /// The card with the shown test's name and result.
+    pub card: NodeRef,
     /// The program of each result, if this visit has seen it, so that a run can be repeated after an edit.
     tested_programs: Vec<Option<AttrValue>>,
     mark: Option<Mark>,
@@ -111,6 +113,7 @@ impl Component for TestsPanel {
             pool: WorkerPool::new(ctx.link().callback(|(id, report)| TestsMsg::Report(id, report))),
             _shortcut: listen_for_shortcut(root.clone(), ctx.link().callback(|()| TestsMsg::RunNext)),
             root,
+            card: NodeRef::default(),
         };
         panel.start_workers();
         panel.synchronize(ctx.props());

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { findHandler } from "../../../www/write_raft/handlers.js";
+import { settled } from "../harness/activity.mjs";
 import { violations } from "../harness/axe.mjs";
 import { openCluster } from "../harness/open.mjs";
 import { soon } from "../harness/soon.mjs";
@@ -62,7 +63,7 @@ for (const mistake of MISTAKES) {
       assert.equal(await tests.player.locator("[data-highlight]").getAttribute("data-highlight"), mistake.server);
       assert.equal(await tests.player.locator(".logs :is(.highlight, .operand-frame, .operand-badge)").count(), mistake.cells);
       assert.deepEqual(await tests.shown.locator(".tests-needs").allInnerTexts(), [`Lesson: ${mistake.lesson}`]);
-      for (const part of await tests.workbench.locator(".player-caption, .stage, .logs, .tests-needs a, .cm-wrongNote").all()) {
+      for (const part of await tests.workbench.locator(".tests-shown h2, .player-caption, .stage, .logs, .tests-needs a, .cm-wrongNote").all()) {
         await soon(() => part.evaluate(isInSight), true);
       }
       assert.deepEqual(await violations(page), []);
@@ -73,6 +74,23 @@ for (const mistake of MISTAKES) {
     });
   }
 }
+
+test("a long reason for a failure stays in sight, and so does the ring where it fits", async (t) => {
+  const program = RAFT.replace("2 * this.votes.size <= this.peers.length + 1", "this.votes.size < 2");
+  const { page, tests, caption } = await run(t, program, [/^ManyElections/], [1280, 800]);
+  const reason = [tests.shown.locator("h2"), tests.shown.getByText("First wrong step")];
+  await soon(caption, /The mistake happens here/);
+  for (const [width, height, showsRing] of [[1280, 800, true], [800, 580, true], [390, 664, false]]) {
+    await page.setViewportSize({ width, height });
+    if (!showsRing) await tests.editor.press("Tests");
+    await tests.click(/^ReElection/, /^ManyElections/);
+    await soon(caption, /The mistake happens here/);
+    await settled(page);
+    for (const part of showsRing ? [...reason, tests.player.locator(".stage")] : reason) {
+      assert.ok(await part.evaluate(isInSight), `${part} at ${width}×${height}`);
+    }
+  }
+});
 
 test("the caption names no line of the trace, long prints wrap, and History has the result", async (t) => {
   const program = MISTAKES[0].program.replace("if (voteGranted) {", 'console.error("vote?", JSON.stringify(args), this.votedFor, "end"); $&');
