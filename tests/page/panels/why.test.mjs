@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { rendered } from "../harness/activity.mjs";
+import { rendered, settled } from "../harness/activity.mjs";
 import { violations } from "../harness/axe.mjs";
 import { openCluster } from "../harness/open.mjs";
 
@@ -56,7 +56,7 @@ const ROWS = {
   "Delete conflicting entries": "term at 2 [leader | own], deleted",
   "Reject AppendEntries": "prevLogIndex [sender | own], prevLogTerm [sender | own]",
   "Lower nextIndex": "prevLogIndex, term at that index, nextIndex",
-  "Commit by counting replicas": "matchIndex S1, matchIndex S2, matchIndex S3, the entry's term [is | against], commitIndex",
+  "Commit by counting replicas": "commitIndex, majority: 2 of 3, matchIndex, the entry's term [is | against]",
   "Wait for an entry of its own term": "N, on the disks of, the entry's term [is | against]",
   "Advance commitIndex": "leaderCommit [leader | own], last new entry, commitIndex",
   "Step down without a majority": "heard from [has | needs], from",
@@ -112,5 +112,36 @@ test("each value of each kind of decision stands under a true heading, or under 
   }
   const valuesOf = (wanted) => cards.find(({ rule }) => rule === wanted).rows.map(({ values }) => values.join(" "));
   assert.deepEqual(valuesOf("Advance commitIndex"), ["3 > 0", "3", "0 → 3"]);
-  assert.deepEqual(valuesOf("Commit by counting replicas"), ["3", "3 · majority: 2 of 3", "2", "3 = 3", "0 → 3"]);
+  assert.deepEqual(valuesOf("Commit by counting replicas"), ["0 → 3", "matchIndex ≥ 3", "S1:\u00A03, S2:\u00A03, S3:\u00A02", "3 = 3"]);
 });
+
+/** Runs in the page. Returns the texts of the parts of a card that are cut off by one of its ancestors. */
+function cutOff(parts) {
+  const isInSight = (part) => {
+    const { left, bottom } = part.getBoundingClientRect();
+    return part.contains(document.elementFromPoint(left + 12, bottom - 4));
+  };
+  return parts.filter((part) => !isInSight(part)).map((part) => part.textContent);
+}
+
+for (const servers of [5, 9]) {
+  test(`with ${servers} servers, a commit's result and its reason are in sight without scrolling`, async (t) => {
+    const script = `raftglass servers=${servers} seed=3\nelect S1\nwait 50ms\npropose S1 "set x 5"\nwait until S1 commit 2`;
+    const query = `?panels=details,events*,clients,network,script,promises;logs&script=${encodeURIComponent(script)}`;
+    const { page, cluster } = await openCluster(t, { query, context: { viewport: { width: 1280, height: 800 } } });
+    await cluster.until(({ playing, timeUs }) => timeUs > 0 && !playing, "the end of the script");
+    const result = page.locator(".why-card tr", { hasText: /commitIndex|majority/ });
+    const assertInSight = async (parts, count, where) => {
+      await settled(page);
+      assert.deepEqual([await parts.count(), await parts.evaluateAll(cutOff)], [count, []], where);
+    };
+    await page.locator(".why .why-card").waitFor();
+    await assertInSight(servers === 5 ? result.or(page.locator(".why-outcome")) : result, servers === 5 ? 3 : 2, "in Events");
+    await cluster.button("Inspect").click();
+    await page.getByRole("button", { name: "Why?" }).click();
+    for (const [width, height] of servers === 5 ? [[1280, 800], [800, 580], [390, 664]] : [[1280, 800]]) {
+      await page.setViewportSize({ width, height });
+      await assertInSight(result, 2, `on the stage at ${width}×${height}`);
+    }
+  });
+}

@@ -220,25 +220,22 @@ pub(crate) fn term_decides(theirs: EntryId, mine: EntryId) -> bool {
     theirs.term != mine.term
 }
 
-/// Returns the rows for a commit, with each server's matchIndex in descending order. The index at the
-/// majority's position is stored on a majority.
+/// Returns the rows for a commit. The result comes first, and all servers share a row, so that a small card shows
+/// the decision in a cluster of any size.
 fn commit_rows(matched: Matched, from: Index, to: Index, term: Term, current: Term) -> Vec<Compared> {
     let mut servers: Vec<(ServerId, Index)> = matched.iter().collect();
     sort_by_numbers(&mut servers, |(server, index)| (u64::MAX - index.0, server.number().into()));
+    let indexes: Vec<String> =
+        servers.iter().map(|(server, index)| format!("{server}:\u{a0}{index}")).collect();
     let majority = matched.majority();
-    let match_rows = servers.iter().enumerate().map(|(rank, (server, index))| {
-        let name = format!("matchIndex {server}");
-        if rank + 1 == majority {
-            value_row(name, format!("{index} · {}", text::why_majority(majority, servers.len()))).decisive()
-        } else {
-            value_row(name, index)
-        }
-    });
-    let rest = [
-        row(name::ENTRY_TERM, term, comparison_sign(term, current), current),
+    let on_majority = servers.get(majority - 1).map_or(Index::ZERO, |(_, index)| *index);
+    vec![
         change_row("commitIndex", from, to),
-    ];
-    match_rows.chain(rest).collect()
+        value_row(text::why_majority(majority, servers.len()), format!("matchIndex ≥ {on_majority}"))
+            .decisive(),
+        value_row("matchIndex", indexes.join(", ")),
+        row(name::ENTRY_TERM, term, comparison_sign(term, current), current),
+    ]
 }
 
 #[cfg(test)]
@@ -281,15 +278,9 @@ mod tests {
         let stored_on = [1, 3, 4].into_iter().map(id).collect();
         let (term, current) = (Term(2), Term(2));
         let card = Card::new(id(1), &Decision::Commit { from, to, stored_on, term, current, matched });
-        let order: Vec<_> =
-            card.compared.iter().map(|line| (line.name.as_str(), line.one.as_str())).collect();
-        let names = ["S1", "S3", "S4", "S2", "S5"].map(|server| format!("matchIndex {server}"));
-        for (rank, (name, index)) in
-            names.iter().zip(["7", "6", "6 · majority: 3 of 5", "3", "2"]).enumerate()
-        {
-            assert_eq!(order[rank], (name.as_str(), index));
-        }
-        assert_eq!(deciding(&card), [("matchIndex S4", "6 · majority: 3 of 5", "", "")]);
+        assert_eq!(card.compared[0], value_row("commitIndex", "4 → 6"));
+        assert_eq!(card.compared[2].one.replace('\u{a0}', " "), "S1: 7, S3: 6, S4: 6, S2: 3, S5: 2");
+        assert_eq!(deciding(&card), [("majority: 3 of 5", "matchIndex ≥ 6", "", "")]);
     }
 
     #[test]
