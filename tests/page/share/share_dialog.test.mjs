@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { settled } from "../harness/activity.mjs";
 import { Cluster } from "../harness/cluster.mjs";
+import { dropFile } from "../harness/drop.mjs";
 import { openHost } from "../harness/host.mjs";
 import { openCluster } from "../harness/open.mjs";
 import { after } from "../harness/scenes.mjs";
@@ -43,6 +44,15 @@ test("Grade result codes grades the list that is picked", async (t) => {
   await openShare(page);
   await pick(page, "Grade result codes", "list.csv", "Name,Code\nA,answers=figure-8-2.2.1-7299\nB,answers=figure-8-2.2.2-2724\n");
   await soon(() => page.locator(".grades tbody td:first-child").allInnerTexts(), ["2", "3"]);
+});
+
+test("on a phone, a long heading leaves the header of the grades one line high", async (t) => {
+  const { page } = await openCluster(t, { query: "?lesson=figure-8", context: { viewport: { width: 390, height: 664 } } });
+  await shows(page, /^1 of/);
+  const header = "Name,Which group of the course are you in this term?,Response 1: paste your result code here please";
+  await dropFile(page, `${header}\nA,1,answers=figure-8-2.2.1-7299\nB,2,answers=figure-8-2.2.2-2724\n`, "list.csv");
+  const [head, row] = [await page.locator(".grades thead tr").boundingBox(), await page.locator(".grades tbody tr").first().boundingBox()];
+  assert.ok(head.height <= row.height + 1, `${head.height} px above rows of ${row.height} px`);
 });
 
 test("a script's run is embedded as a new cluster, or as the script from its start", async (t) => {
