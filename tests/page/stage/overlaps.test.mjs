@@ -2,7 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { settled } from "../harness/activity.mjs";
 import { advanceUntil } from "../harness/frames.mjs";
+import { openCluster, pastOpen } from "../harness/open.mjs";
 import { LED, after } from "../harness/scenes.mjs";
 import { openStage } from "../harness/stage.mjs";
 
@@ -42,4 +44,17 @@ test("the timeline's labels are clear of the hatching and of the window's edge",
   await advanceUntil(word);
   const [outline, background] = await word.evaluate((text) => [getComputedStyle(text).stroke, getComputedStyle(text.closest(".page") ?? text).backgroundColor]);
   assert.equal(outline, background);
+});
+
+test("on a phone, a card's cells and the time in the past keep their distance", async (t) => {
+  const { page } = await openCluster(t, { query: "?paused&seed=5&at=900", context: PHONE });
+  await page.keyboard.press("2");
+  const gap = await page.locator(".stage-card .comparison tbody td:not(:last-child)").first().evaluate((cell) => parseFloat(getComputedStyle(cell).paddingRight));
+  assert.ok(gap >= 8, `${gap} px between memory and disk`);
+  await pastOpen(page);
+  await page.keyboard.press(",");
+  await page.locator(".past .tl-where").waitFor();
+  await settled(page);
+  const [time, knob] = [await page.locator(".tl-where").boundingBox(), await page.locator(".tl-knob").boundingBox()];
+  assert.ok(time.y >= knob.y + knob.height + 2, `the time is at ${time.y}, and the playhead ends at ${knob.y + knob.height}`);
 });
