@@ -61,7 +61,10 @@ impl EmptyState {
                     { loading::retry_button(*outdated, request.retry().into(), on) }
                 </main>
             },
-            EmptyState::ScriptErrors(problems) => script_errors(problems, request, on),
+            EmptyState::ScriptErrors(problems) => lazy::loaded()
+                .lessons
+                .map(|lessons| (lessons.script_errors)(problems, request, on))
+                .unwrap_or_default(),
             EmptyState::Stopped
             | EmptyState::OpenInOtherTab(_)
             | EmptyState::Unreadable(_)
@@ -186,7 +189,7 @@ fn course_button(mut request: OpenRequest, on: &Callback<Msg>) -> Html {
 /// Maximum number of script errors that are listed.
 const MAX_LISTED_ERRORS: usize = 10;
 
-fn script_errors(problems: &[ScriptProblem], request: &OpenRequest, on: &Callback<Msg>) -> Html {
+pub fn script_errors(problems: &[ScriptProblem], request: &OpenRequest, on: &Callback<Msg>) -> Html {
     html! {
         <main class="waiting">
             <h1>{ text::panels::scripts::UNSCRIPTED }</h1>

@@ -15,13 +15,13 @@
 //! shows a placeholder.
 
 use super::dialogs::{self, DialogProps};
-use super::empty_state::EmptyState;
+use super::empty_state::{EmptyState, script_errors};
 use super::tools::Tools;
 use super::{lesson_tools, panel_tools, stage_tools};
 use crate::page::common::browser::{self, ImportSource};
 use crate::page::common::chunks::fetched_with;
 use crate::page::common::dom::style_sheet;
-use crate::page::common::message::open_request::{Fetching, OpenStepResult, Ticket};
+use crate::page::common::message::open_request::{Fetching, OpenRequest, OpenStepResult, Ticket};
 use crate::page::common::message::{Dialog, Msg, ScriptProblem};
 use crate::page::common::{opening, preferences};
 use crate::page::embedding::host::{self, handle_calls_while_writing};
@@ -82,6 +82,8 @@ pub struct Lessons {
     pub handle_calls_while_writing: fn(&Callback<Msg>),
     /// Returns whether the learner has begun the course, and not finished it.
     pub is_partway: fn() -> bool,
+    /// Renders the errors of the URL's script, which this chunk has parsed.
+    pub script_errors: fn(&[ScriptProblem], &OpenRequest, &Callback<Msg>) -> Html,
 }
 
 /// The entry points of the chunk `panels`.
@@ -120,6 +122,7 @@ fetched_with!(lessons, fetch_lessons() -> Lessons {
         handle_no_run: |empty_state, on| host::handle_no_run(empty_state.problem(), on),
         handle_calls_while_writing,
         is_partway: next_task::is_partway,
+        script_errors,
     }
 });
 fetched_with!(panels, fetch_panels() -> Panels {
