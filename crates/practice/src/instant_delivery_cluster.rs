@@ -288,7 +288,9 @@ impl Cluster {
             let recorded = (self.recorded_server == Some(to)).then(|| (message.clone(), raft.clone()));
             raft.receive(message, output);
             self.process_output(to, &mut queue);
-            if let (Some((message, raft)), Some(after)) = (recorded, self.raft(to).cloned()) {
+            if let Some((message, raft)) = recorded
+                && let Some(after) = self.raft(to).cloned()
+            {
                 let reply = queue.iter().skip(before).find(|reply| reply.to == from);
                 let reply = reply.map(|reply| reply.body.clone());
                 self.inbox.push(HandledMessage { message, before: raft, after, reply });
