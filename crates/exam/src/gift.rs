@@ -1,7 +1,7 @@
 //! Exports questions in GIFT, a plain-text format that Moodle and other platforms import:
 //! <https://docs.moodle.org/en/GIFT_format>.
 
-use super::Exam;
+use super::Selection;
 use super::bank::categories;
 use super::moodle::{feedback, fraction, html};
 use raftglass_practice::{Answers, Question};
@@ -10,11 +10,11 @@ use raftglass_text::learn::practice as text;
 /// Exports all questions in Moodle's GIFT format, with one category for each question number. An empty line
 /// follows each category's name and each question.
 #[must_use]
-pub fn gift(exam: &Exam) -> String {
+pub fn gift(exam: &Selection) -> String {
     let mut text = String::new();
     for category in categories(exam) {
         text.extend(["$CATEGORY: ", &category.path, "\n\n"]);
-        text.extend(category.questions.iter().map(format_question));
+        text.extend(category.questions.into_iter().map(format_question));
     }
     text
 }

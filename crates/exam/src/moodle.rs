@@ -2,16 +2,16 @@
 
 use super::bank::categories;
 use super::table::state;
-use super::{Exam, points};
+use super::{Selection, points};
 use raftglass_practice::{Answer, Answers, Choice, Question};
 use raftglass_text::common::html_escaping::escaped;
 use raftglass_text::learn::practice as text;
 
 /// Exports all questions as Moodle XML, with one category for each question number.
 #[must_use]
-pub fn moodle(exam: &Exam) -> String {
+pub fn moodle(exam: &Selection) -> String {
     let categories = categories(exam).into_iter().map(|category| {
-        let questions: String = category.questions.iter().map(format_question).collect();
+        let questions: String = category.questions.into_iter().map(format_question).collect();
         format!(
             "  <question type=\"category\"><category><text>{}</text></category></question>\n{questions}",
             escaped(&category.path)

@@ -2,7 +2,7 @@
 
 use super::answer_table::answer_table;
 use super::table::state;
-use super::{Exam, letter, points};
+use super::{Selection, letter, points};
 use raftglass_practice::{Answer, Answers, Choice, Question};
 use raftglass_text as text;
 use raftglass_text::common::html_escaping::escaped;
@@ -41,21 +41,20 @@ td:empty:first-child { border: 0 }
 /// Renders the question sheets of all versions of an exam as one HTML document, each starting on a new page.
 /// The seed is omitted, because it reveals the answers.
 #[must_use]
-pub fn sheet(exam: &Exam) -> String {
-    let versions = exam.letters().map(|(version, letter)| version_section(exam, version, letter));
+pub fn sheet(exam: &Selection) -> String {
+    let versions = exam.lettered().map(|(letter, questions)| version_section(letter, questions));
     page(&labels::TITLE, &versions.collect::<String>())
 }
 
 /// Returns each version's letter and its question sheet as a separate HTML document. Use this for
 /// double-sided printing, because browsers do not insert blank pages between versions.
-pub fn sheets(exam: &Exam) -> impl Iterator<Item = (char, String)> {
-    exam.letters().map(|(version, letter)| {
-        (letter, page(&labels::version(letter), &version_section(exam, version, letter)))
+pub fn sheets(exam: &Selection) -> impl Iterator<Item = (char, String)> {
+    exam.lettered().map(|(letter, questions)| {
+        (letter, page(&labels::version(letter), &version_section(letter, questions)))
     })
 }
 
-fn version_section(exam: &Exam, version: usize, letter: char) -> String {
-    let questions: Vec<Question> = exam.version(version).collect();
+fn version_section(letter: char, questions: &[Question]) -> String {
     let total_points: u32 = questions.iter().map(points).sum();
     sheet_section(
         &labels::version(letter),
@@ -118,15 +117,14 @@ pub(super) fn question_html(question: &Question) -> String {
 /// Renders the answer key of all versions as an HTML document, with the exam's seed, a table of the answers,
 /// explanations and question names.
 #[must_use]
-pub fn key(exam: &Exam) -> String {
+pub fn key(exam: &Selection) -> String {
     let (mut rows, mut sections) = (Vec::new(), String::new());
-    for (version, letter) in exam.letters() {
-        let questions: Vec<Question> = exam.version(version).collect();
+    for (letter, questions) in exam.lettered() {
         let answers =
             questions.iter().map(|question| answer_html(question, &question.name.to_string(), true));
         let answers = numbered(Some(letter), answers);
         sections += &format!("<section><h1>{}</h1>\n{answers}</section>\n", escaped(&labels::key_of(letter)));
-        rows.push((labels::version_row(letter), questions));
+        rows.push((labels::version_row(letter), questions.to_vec()));
     }
     let seed = escaped(&labels::seed(exam.seed.number()));
     let marking = escaped(&labels::MARKING);

@@ -1,11 +1,12 @@
 //! Tests that an exam's versions are equally hard, that answers cannot be guessed without reading, and that
 //! Moodle can import the exports.
 
-use raftglass_exam::{Exam, gift, key, moodle, sheets};
+use raftglass_exam::{Exam, Selection, gift, key, moodle, sheets};
 use raftglass_practice::{
     Answer, Answers, Claim, Kind, Level, Name, Prompt, Question, Seed, Statement, StoryEvent,
 };
 use raftglass_text::learn::practice as text;
+use raftglass_trace::block_on;
 use std::collections::BTreeMap;
 
 fn exam(number: u64) -> Exam {
@@ -33,8 +34,7 @@ fn difficulty(question: &Question) -> String {
 #[test]
 fn the_versions_of_an_exam_are_equally_hard_and_ask_about_other_states() {
     for number in 1..=8 {
-        let exam = exam(number);
-        let [first, second, third] = [0, 1, 2].map(|version| exam.version(version).collect::<Vec<_>>());
+        let [first, second, third] = exam(number).select().versions.try_into().expect("three versions");
         for ((first, second), third) in first.iter().zip(&second).zip(&third) {
             assert_eq!(difficulty(first), difficulty(second), "{} and {}", first.name, second.name);
             assert_eq!(difficulty(first), difficulty(third), "{} and {}", first.name, third.name);
@@ -44,6 +44,24 @@ fn the_versions_of_an_exam_are_equally_hard_and_ask_about_other_states() {
             assert_ne!(state(first), state(second), "{}", first.name);
         }
     }
+}
+
+/// Generates an exam in pieces, and returns the number of pieces for each question.
+fn pieces_per_question(exam: &Exam) -> Vec<usize> {
+    let mut pieces = vec![0; exam.questions * exam.versions];
+    let selection = block_on(exam.select_in_pieces(&mut async |done, total| {
+        assert_eq!(total, pieces.len());
+        pieces[done] += 1;
+    }));
+    assert_eq!(selection, exam.select());
+    pieces
+}
+
+#[test]
+fn further_versions_do_not_generate_the_first_one_again() {
+    let (one, three) = (pieces_per_question(&Exam { versions: 1, ..exam(7) }), pieces_per_question(&exam(7)));
+    assert_eq!(three[..one.len()], one);
+    assert!(!three.contains(&0), "{three:?}");
 }
 
 /// From the second level on, the changed rule or lost state alone must not determine whether a property is
@@ -130,18 +148,17 @@ fn parse_like_moodle(answers: &str) -> Vec<String> {
 }
 
 /// Returns the versions of each question of an exam.
-fn by_number(exam: &Exam) -> Vec<Vec<Question>> {
-    let versions: Vec<Vec<_>> = (0..exam.versions).map(|version| exam.version(version).collect()).collect();
-    (0..exam.questions).map(|number| versions.iter().map(|all| all[number].clone()).collect()).collect()
+fn by_number(Selection { versions, .. }: &Selection) -> Vec<Vec<Question>> {
+    (0..versions[0].len()).map(|number| versions.iter().map(|all| all[number].clone()).collect()).collect()
 }
 
 #[test]
 fn banks_have_one_category_for_each_question_number() {
-    let exam = exam(71);
+    let exam = exam(71).select();
     let expected = by_number(&exam);
     for (bank, name_prefix) in [(moodle(&exam), "<idnumber>"), (gift(&exam), "\n\n::")] {
         let categories: Vec<&str> = bank.split("$course$/Raft exam/").skip(1).collect();
-        assert_eq!(categories.len(), exam.questions);
+        assert_eq!(categories.len(), 10);
         for (index, (category, versions)) in categories.iter().zip(&expected).enumerate() {
             let path = category.split(['<', '\n']).next().unwrap();
             assert!(path.starts_with(&format!("{:02} ", index + 1)) && !path.contains('/'), "{path}");
@@ -153,7 +170,8 @@ fn banks_have_one_category_for_each_question_number() {
 
 #[test]
 fn moodle_imports_numeric_gift_answers_including_zero() {
-    let exam = Exam { questions: 12, kinds: vec![Kind::Applied], level: Some(Level::Easy), ..exam(1) };
+    let exam =
+        Exam { questions: 12, kinds: vec![Kind::Applied], level: Some(Level::Easy), ..exam(1) }.select();
     let text = gift(&exam);
     let numbers = by_number(&exam).into_iter().flatten().map(|question| match question.answers {
         Answers::Number { right, .. } => right.to_string(),
@@ -168,11 +186,11 @@ fn moodle_imports_numeric_gift_answers_including_zero() {
 
 #[test]
 fn each_question_on_paper_names_its_version() {
-    let exam = exam(48_392_017_465_512);
+    let exam = exam(48_392_017_465_512).select();
     let key = key(&exam);
     for (letter, sheet) in sheets(&exam) {
         assert!(!sheet.contains(&exam.seed.number().to_string()), "students could print the key");
-        for number in 1..=exam.questions {
+        for number in 1..=10 {
             let number = format!(">{letter}\u{a0}{number}<");
             assert!(sheet.contains(&number) && key.contains(&number), "{number}");
         }
@@ -185,7 +203,7 @@ fn each_question_on_paper_names_its_version() {
 #[test]
 fn some_options_are_right_and_some_are_wrong() {
     for number in 1..=10 {
-        for question in exam(number).version(0) {
+        for question in (Exam { versions: 1, ..exam(number) }).select().versions.concat() {
             if let Answer::Chosen(positions) = question.right() {
                 assert!((1..question.options().len()).contains(&positions.len()), "{}", question.name);
             }

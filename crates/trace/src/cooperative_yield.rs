@@ -10,7 +10,7 @@ pub trait Pause: AsyncFnMut(usize, usize) {}
 impl<P: AsyncFnMut(usize, usize)> Pause for P {}
 
 /// Runs a future to completion by polling it in a loop. Intended for futures that never suspend.
-pub(crate) fn block_on<T>(future: impl Future<Output = T>) -> T {
+pub fn block_on<T>(future: impl Future<Output = T>) -> T {
     let mut future = pin!(future);
     loop {
         if let Poll::Ready(done) = future.as_mut().poll(&mut Context::from_waker(Waker::noop())) {

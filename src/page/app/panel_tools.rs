@@ -193,7 +193,10 @@ impl PanelTools {
             }
             ToolMsg::Share(msg) => self.share.handle_message(context.run, msg),
             ToolMsg::Learn(LearnMsg::Print(PrintMsg::Save)) => {
-                self.lessons.learn_dialog.printable_exam.save(context.run.on);
+                self.lessons.learn_dialog.printable_exam.start(context.run.on);
+            }
+            ToolMsg::Learn(LearnMsg::Print(PrintMsg::Continue)) => {
+                self.lessons.learn_dialog.printable_exam.run_slice(context.run.on);
             }
             ToolMsg::File(msg) => self.files.set_file(msg),
             ToolMsg::Picture(SvgExportMsg::SaveStill) => {

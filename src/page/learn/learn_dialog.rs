@@ -29,6 +29,7 @@ use raftglass_text::{self as text, Label};
 use raftglass_view::learn::course::{self, CHAPTERS, Chapter, CourseStatus, Step};
 use raftglass_view::learn::lesson_bookmark::Bookmark;
 use raftglass_view::learn::platform::RunNotes as _;
+use std::mem;
 use yew::{AttrValue, Callback, Html, html};
 
 /// The state of the Learn dialog.
@@ -89,7 +90,9 @@ impl LearnDialog {
             ),
             LearnMsg::Print(msg) => self.printable_exam.edit(msg),
             LearnMsg::ShowTab(tab) => {
-                self.tab = tab;
+                if mem::replace(&mut self.tab, tab) != tab {
+                    self.printable_exam.cancel();
+                }
                 if !self.is_open {
                     on.emit(Msg::Dialog(Some(Dialog::Learn)));
                 }
@@ -133,6 +136,7 @@ impl LearnDialog {
             self.status = next_task::stored_status();
         } else {
             (self.answer, self.link_problem) = (None, None);
+            self.printable_exam.cancel();
         }
     }
 

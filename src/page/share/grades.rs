@@ -1,6 +1,7 @@
 //! The dialog that grades a list of result codes for the open task.
 
 use crate::page::common::dom::generated_file::{Content, File};
+use crate::page::common::job::SLICE_MS;
 use crate::page::common::message::Msg;
 use crate::page::common::message::tools::GradesMsg;
 use crate::page::common::widgets::buttons::Button;
@@ -15,8 +16,6 @@ use raftglass_view::share::grading::{Assignment, Table};
 use wasm_bindgen::prelude::wasm_bindgen;
 use yew::{Callback, Event, Html, html};
 
-/// Time for which rows are graded before yielding to the browser, in milliseconds.
-const SLICE_MS: f64 = 30.0;
 /// Maximum numbers of the students and of the list's own columns that are shown.
 const MAX_ROWS: usize = 1_000;
 const MAX_COLUMNS: usize = 12;

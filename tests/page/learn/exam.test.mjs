@@ -111,6 +111,34 @@ test("several versions and their key are one download, named by the local date a
   assert.deepEqual(await violations(page, "dialog"), []);
 });
 
+test("a long exam shows its progress, and is cancelled by its button, a new number or leaving the form", async (t) => {
+  const { page } = await openCluster(t, { query: "?seed=7&paused" });
+  const downloads = [];
+  page.on("download", (download) => downloads.push(download.suggestedFilename()));
+  const progress = page.getByRole("progressbar", { name: "Generating the questions…" });
+  const cancellations = [
+    () => page.keyboard.press("Enter"),
+    () => page.getByRole("spinbutton", { name: "Versions" }).fill("25"),
+    () => press(page, "Course").then(() => press(page, "Practice")),
+    () => page.keyboard.press("Escape"),
+  ];
+  await openForm(page, { questions: 100, versions: 26 });
+  for (const cancel of cancellations) {
+    await page.locator(".practice-print").evaluate((form) => (form.open = true));
+    await press(page, "Save the exam");
+    await page.waitForFunction(() => document.querySelector(".practice-print progress")?.value > 0, null, { polling: 20 });
+    assert.equal(await page.evaluate(() => document.activeElement.textContent), "Cancel");
+    await cancel();
+    await rendered(page);
+    assert.equal(await progress.count(), 0);
+  }
+  const settings = { questions: 2, versions: 1 };
+  await openForm(page, settings);
+  const { name, files } = await save(page);
+  await assertKeyFitsSheets(t, files, settings);
+  assert.deepEqual(downloads, [name]);
+});
+
 test("a frame that may not save files offers the key and the sheets of one exam as text", async (t) => {
   const body = '<iframe sandbox="allow-scripts allow-same-origin" src="index.html?paused&seed=7" width="1100" height="800"></iframe>';
   // The browser reports the blocked download on the console.

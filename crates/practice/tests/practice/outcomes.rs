@@ -114,7 +114,10 @@ fn no_outcome_dominates_a_long_exam() {
     let mut faults = Vec::new();
     for kind in [Kind::Rule, Kind::Lost] {
         let exam = Exam { questions: 40, kinds: vec![kind], level: Some(Level::Easy), ..Exam::new(seed) };
-        faults.extend(too_frequent(&format!("exam of {}-1", kind.name()), exam.version(0)));
+        faults.extend(too_frequent(
+            &format!("exam of {}-1", kind.name()),
+            exam.select().versions.into_iter().flatten(),
+        ));
     }
     assert!(faults.is_empty(), "{faults:#?}");
 }

@@ -163,8 +163,7 @@ fn exams_can_be_answered_and_do_not_repeat_questions() {
         .zip([None, None, Some(Level::Easy), Some(Level::Medium), Some(Level::Hard)].into_iter().cycle())
     {
         let exam = Exam { versions: 2, level, ..exam(seed) };
-        for version in 0..exam.versions {
-            let questions: Vec<Question> = exam.version(version).collect();
+        for (version, questions) in exam.select().versions.into_iter().enumerate() {
             assert_eq!(questions.len(), exam.questions);
             check_sheet(&questions, &format!("seed {seed}, {level:?}, version {version}"));
             let loses_vote =
@@ -178,7 +177,7 @@ fn exams_can_be_answered_and_do_not_repeat_questions() {
 fn exams_of_one_kind_do_not_repeat_questions() {
     for (seed, kind) in seeds().step_by(2).zip(Kind::ALL.iter().cycle()) {
         let exam = Exam { kinds: vec![*kind], questions: 12, ..exam(seed) };
-        check_sheet(&exam.version(0).collect::<Vec<_>>(), &format!("seed {seed}, {kind:?}"));
+        check_sheet(&exam.select().versions[0], &format!("seed {seed}, {kind:?}"));
     }
 }
 
@@ -194,13 +193,14 @@ fn released_statements_can_be_answered() {
 #[test]
 fn unavoidable_repeats_are_reported() {
     let exam = |questions| Exam { questions, kinds: vec![Kind::Rule], level: Some(Level::Hard), ..exam(1) };
-    assert!(!exam(6).repeats_questions());
-    assert!(exam(11).repeats_questions());
+    assert!(!exam(6).select().repeats_questions());
+    assert!(exam(11).select().repeats_questions());
 }
 
 #[test]
 fn key_starts_with_a_table_of_the_answers() {
-    let exam = Exam { questions: 12, versions: 2, kinds: vec![Kind::Story, Kind::Applied], ..exam(71) };
+    let exam =
+        Exam { questions: 12, versions: 2, kinds: vec![Kind::Story, Kind::Applied], ..exam(71) }.select();
     let key = key(&exam);
     let (tables, _) = key.split_once("<section>").expect("the explanations");
     for (version, letter) in ['A', 'B'].into_iter().enumerate() {
@@ -212,7 +212,7 @@ fn key_starts_with_a_table_of_the_answers() {
                 Answer::Chosen(cell.bytes().step_by(2).map(|letter| usize::from(letter - b'A')).collect())
             }
         };
-        let right: Vec<Answer> = exam.version(version).map(|question| question.right()).collect();
+        let right: Vec<Answer> = exam.versions[version].iter().map(Question::right).collect();
         assert_eq!(cells.map(parse).collect::<Vec<_>>(), right);
     }
     assert_eq!([&key, &sheet(&exam), &study_key()].map(|html| seed_of_key(html)), [Some(71), None, None]);

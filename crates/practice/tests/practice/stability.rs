@@ -63,7 +63,7 @@ fn exams_stay_the_same() {
     let mut all = String::new();
     for seed in [7, 148_392_017_465_512, 248_392_017_465_512] {
         let exam = Exam { versions: 2, ..Exam::new(Seed::new(seed).expect("a seed")) };
-        for question in (0..exam.versions).flat_map(|version| exam.version(version)) {
+        for question in exam.select().versions.concat() {
             all += &format!("{seed}: {} {:016x}\n", question.name, digest(&question));
         }
     }

@@ -51,6 +51,9 @@ pub enum PrintMsg {
     Questions(usize),
     /// Sets the number of versions.
     Versions(usize),
-    /// Downloads a new exam, with its answer key.
+    /// Begins to generate a new exam, which is then downloaded with its answer key.
     Save,
+    /// Generates the next questions.
+    Continue,
+    Cancel,
 }

@@ -2,14 +2,16 @@
 
 use crate::page::common::browser;
 use crate::page::common::dom::generated_file::{Content, File};
+use crate::page::common::job::{Job, Progress};
 use crate::page::common::message::Msg;
 use crate::page::common::message::learn::{LearnMsg, PrintMsg};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::download;
 use crate::page::common::widgets::memoized_component::on_event;
+use crate::page::timeline::emit_deferred;
 use crate::zip::zip;
 use js_sys::Date;
-use raftglass_exam::{Exam, key, sheet, sheets};
+use raftglass_exam::{Exam, Selection, key, sheet, sheets};
 use raftglass_practice::Seed;
 use raftglass_text::learn::practice_ui as text;
 use web_sys::HtmlInputElement;
@@ -21,39 +23,56 @@ pub struct PrintableExam {
     exam: Exam,
     /// Whether the exam has been saved and has questions that are alike.
     repeats: bool,
+    /// The exam that is being generated.
+    job: Option<Job<Selection>>,
 }
 
 impl Default for PrintableExam {
     fn default() -> PrintableExam {
-        PrintableExam { exam: Exam::new(Seed::default()), repeats: false }
+        PrintableExam { exam: Exam::new(Seed::default()), repeats: false, job: None }
     }
 }
 
 impl PrintableExam {
-    /// Handles the form's number fields.
+    /// Handles the form's number fields, and *Cancel*.
     pub fn edit(&mut self, msg: PrintMsg) {
-        self.repeats = false;
         match msg {
             PrintMsg::Questions(questions) => self.exam.questions = questions.clamp(1, Exam::MAX_QUESTIONS),
             PrintMsg::Versions(versions) => self.exam.versions = versions.clamp(1, Exam::MAX_VERSIONS),
-            PrintMsg::Save => {}
+            PrintMsg::Cancel => {}
+            PrintMsg::Save | PrintMsg::Continue => return,
         }
+        self.repeats = false;
+        self.cancel();
     }
 
-    /// Downloads a new exam. Call this only from the panels' chunk: lessons need neither the questions nor
-    /// the zip writer.
-    pub fn save(&mut self, on: &Callback<Msg>) {
-        if self.download(on).is_none() {
-            on.emit(Msg::Notice(text::NOT_SAVED.into()));
-        }
+    pub fn cancel(&mut self) {
+        self.job = None;
     }
 
-    /// Returns `None` if the browser cannot provide a seed or create the file.
-    fn download(&mut self, on: &Callback<Msg>) -> Option<()> {
-        self.exam.seed = Seed::newest(browser::random::seed()?);
-        // This generates all questions, which is too slow for every change of a number.
-        self.repeats = self.exam.repeats_questions();
-        download::save(archive(&self.exam, &Date::new_0())?, on)
+    /// Begins to generate a new exam. Call this and [`run_slice`](PrintableExam::run_slice) only from the panels'
+    /// chunk: lessons need neither the questions nor the zip writer.
+    pub fn start(&mut self, on: &Callback<Msg>) {
+        let Some(random) = browser::random::seed() else { return report_failure(on) };
+        let exam = Exam { seed: Seed::newest(random), ..self.exam.clone() };
+        self.repeats = false;
+        self.job = Some(Job::new(async move |progress: Progress| {
+            exam.select_in_pieces(&mut async |done, total| progress.pause(done, total).await).await
+        }));
+        self.run_slice(on);
+    }
+
+    /// Generates some questions, and schedules the rest. After the last one, downloads the exam.
+    pub fn run_slice(&mut self, on: &Callback<Msg>) {
+        let Some(job) = &mut self.job else { return };
+        let Some(exam) = job.run_slice() else {
+            return emit_deferred(on, LearnMsg::Print(PrintMsg::Continue));
+        };
+        self.job = None;
+        self.repeats = exam.repeats_questions();
+        if archive(&exam, &Date::new_0()).and_then(|file| download::save(file, on)).is_none() {
+            report_failure(on);
+        }
     }
 
     pub fn view(&self, on: &Callback<Msg>) -> Html {
@@ -68,6 +87,11 @@ impl PrintableExam {
                 </label>
             }
         };
+        // One button serves both, so that it keeps the focus.
+        let button = match self.job {
+            None => Button::new(text::SAVE_SHEET, LearnMsg::Print(PrintMsg::Save).into()),
+            Some(_) => Button::new(raftglass_text::CANCEL, LearnMsg::Print(PrintMsg::Cancel).into()),
+        };
         html! {
             <details class="learn-along practice-print">
                 <summary>{ text::PRINT }</summary>
@@ -75,8 +99,11 @@ impl PrintableExam {
                 <p>
                     { number_field(text::QUESTIONS, self.exam.questions, Exam::MAX_QUESTIONS, PrintMsg::Questions) }
                     { number_field(text::VERSIONS, self.exam.versions, Exam::MAX_VERSIONS, PrintMsg::Versions) }
-                    { Button::new(text::SAVE_SHEET, LearnMsg::Print(PrintMsg::Save).into()).view(on) }
+                    { button.view(on) }
                 </p>
+                if let Some(job) = &self.job {
+                    { job.view(text::GENERATING) }
+                }
                 if self.repeats {
                     <p role="alert">{ text::REPEATS }</p>
                 }
@@ -85,13 +112,18 @@ impl PrintableExam {
     }
 }
 
+/// Reports that the browser cannot provide a seed or create the file.
+fn report_failure(on: &Callback<Msg>) {
+    on.emit(Msg::Notice(text::NOT_SAVED.into()));
+}
+
 /// Packs an exam's key and sheets into one file, because a browser may allow only one download per click. The
 /// key is the only record of the seed, so a sheet without it cannot be graded.
-fn archive(exam: &Exam, now: &Date) -> Option<File> {
+fn archive(exam: &Selection, now: &Date) -> Option<File> {
     let name = format!("exam-{}", local_timestamp(now));
     // The key comes first, so that a user who has to copy the texts cannot overlook it.
     let mut files = vec![(format!("{name}-key.html"), key(exam))];
-    if exam.versions == 1 {
+    if exam.versions.len() == 1 {
         files.push((format!("{name}.html"), sheet(exam)));
     } else {
         // Each version has its own file, for double-sided printing.
