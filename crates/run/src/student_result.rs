@@ -131,7 +131,9 @@ pub fn series(code: &str) -> Option<Result<Series, Uncheckable>> {
 }
 
 /// Decodes a `practice=` code without generating its questions. The inner option is `None` if it is corrupt.
-fn parse_series(code: &str) -> Option<Option<Series>> {
+#[doc(hidden)]
+#[must_use]
+pub fn parse_series(code: &str) -> Option<Option<Series>> {
     let code = normalize_code(code);
     let text = code.strip_prefix(PRACTICE_PREFIX)?;
     let verified = match split_check_digits(text) {

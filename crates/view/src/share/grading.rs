@@ -159,8 +159,11 @@ impl Assignment {
 
 /// Grades a result code for practice questions. The grade's remark lists the questions.
 fn grade_practice(code: &str, filter: Option<QuestionFilter>) -> Result<Grade, GradeError> {
+    // Generating the questions is slow, and their names already show whether they belong to another task.
+    if let (Some(filter), Some(Some(unmarked))) = (filter, student_result::parse_series(code)) {
+        check_questions(&unmarked, filter)?;
+    }
     let series = student_result::series(code).unwrap_or(Err(Uncheckable::Other))?;
-    filter.map_or(Ok(()), |filter| check_questions(&series, filter))?;
     let (points, total) = series.marks();
     let questions: Vec<String> = series.given().map(|(name, _)| name.to_string()).collect();
     let remark = questions.join(", ");

@@ -1,7 +1,7 @@
 //! Property test: in a list with extra columns, each row has its true points, or nobody is graded until the
 //! teacher has chosen a column.
 
-use super::{Assignment, Table};
+use super::{Assignment, GradeError, Table};
 use raftglass_run::student_result::code_of_lesson;
 use raftglass_script::script::Script;
 use raftglass_test_support::seeds;
@@ -89,4 +89,18 @@ fn each_row_has_its_true_points_or_nobody_is_graded() {
         let expected = Vec::from_iter(true_points.into_iter().map(|points| (points, remark(points))));
         assert_eq!(grade(&mut table, &assignment), expected, "{list}");
     });
+}
+
+/// Only generating the question shows that it has no option 99.
+#[test]
+fn questions_of_another_task_are_not_generated() {
+    let error = |task: &str| {
+        let assignment = Assignment::Practice(Some(task.parse().unwrap()));
+        assignment.best(["practice=elected-2-71~99"]).unwrap().err().unwrap()
+    };
+    assert_eq!(error("*5"), GradeError::QuestionCount { found: 1, expected: 5 });
+    assert!(
+        matches!(error("timing*1"), GradeError::OtherQuestion(name) if name.to_string() == "elected-2-71")
+    );
+    assert_eq!(error("*1"), GradeError::Damaged);
 }
