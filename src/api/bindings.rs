@@ -15,7 +15,7 @@ use raftglass_embed::view::{View, millis};
 use raftglass_run::share::{FromFile, from_graded_file};
 use raftglass_run::student_result::{self, Uncheckable};
 use raftglass_script::search::Question;
-use raftglass_sim::SetupError;
+use raftglass_sim::{Micros, ReplayError, SetupError};
 use raftglass_text as text;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -157,7 +157,7 @@ impl Cluster {
     pub fn advance(&self, milliseconds: &JsValue) -> Result<(), JsValue> {
         let length = arguments::duration(milliseconds)?;
         let until = self.borrow()?.world().now().plus(length);
-        self.drive(|run| Ok(run.step_to(until)))
+        self.advance_to(until)
     }
 
     /// Processes the next event. Returns `false` if no event is pending.
@@ -183,7 +183,7 @@ impl Cluster {
         let now = self.borrow()?.world().now();
         if time > now {
             arguments::duration(&JsValue::from(millis(time.since(now))))?;
-            return self.drive(|run| Ok(run.step_to(time)));
+            return self.advance_to(time);
         }
         let _guard = self.begin_advance()?;
         self.borrow_mut()?.go_back(time).map_err(|error| cluster_error(&error.to_string()))
@@ -253,6 +253,15 @@ impl Cluster {
             ));
         }
         Ok(AdvanceGuard(&self.advancing))
+    }
+
+    fn advance_to(&self, time: Micros) -> Result<(), JsValue> {
+        self.drive(|run| {
+            if run.world().is_too_large() {
+                return Err(out_of_range(&ReplayError::TooManyBytes.to_string()));
+            }
+            Ok(run.step_to(time))
+        })
     }
 
     /// Calls `step` until it returns `false`, and passes the new events to the listeners after each call.

@@ -13,6 +13,7 @@ mod grading;
 mod grading_lists;
 mod harness;
 mod lab;
+mod large_runs;
 mod own_files;
 mod picture;
 mod protected_inputs;

@@ -30,6 +30,7 @@ use raftglass_view::learn::prompt::PromptedAction;
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::stage::geometry::Ring;
 use raftglass_view::stage::service::Parts;
+use std::mem;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
@@ -80,6 +81,9 @@ impl Tools for StageTools {
             RunEvent::AfterFrame(elapsed_ms) => {
                 timeline.update_journal(run.session);
                 self.live_region.advance(elapsed_ms);
+                if run.session.world().is_too_large() && mem::take(&mut run.playback.playing) {
+                    run.notice(raftglass_text::cli::too_many_bytes());
+                }
             }
             RunEvent::Key(Command::Present) => {
                 self.presenter.handle_message(run, timeline, false, PresenterMsg::Toggle);

@@ -3,7 +3,7 @@
 use raftglass_embed::{MAX_SEEK_TIME, MAX_TEXT_BYTES};
 use raftglass_run::program::MAX_PROGRAM_BYTES;
 use raftglass_run::share::{MAX_ACTIONS, MAX_BRANCHES, MAX_EVENTS, MAX_FILE_BYTES, MAX_LINK_BYTES};
-use raftglass_sim::{Action, ClientSettings, HistoryVerdict, Setup};
+use raftglass_sim::{Action, ClientSettings, HistoryVerdict, Setup, World};
 use raftglass_trace::{MAX_TRACE_BYTES, MAX_TRACE_LINES};
 
 /// Returns the numbers in the limit column of the row that starts with `input`.
@@ -21,6 +21,7 @@ fn table_matches_the_constants() {
     for (input, limits) in [
         ("[Script]", vec![cli_mb, MAX_TRACE_LINES]),
         ("Events of a script that is opened", vec![MAX_EVENTS as usize]),
+        ("Size of a run", vec![(World::MAX_BYTES >> 20) as usize]),
         ("Simulated cluster", vec![Setup::MAX_SERVERS.into(), ClientSettings::MAX_CLIENTS.into()]),
         ("Simulated command", vec![Action::MAX_COMMAND_BYTES]),
         ("Requests in", vec![HistoryVerdict::MAX_REQUESTS]),

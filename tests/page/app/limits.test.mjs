@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { advance, advanceUntil } from "../harness/frames.mjs";
 import { openHost } from "../harness/host.mjs";
 import { openCluster, openPage } from "../harness/open.mjs";
 import { soon } from "../harness/soon.mjs";
@@ -70,4 +71,21 @@ test("a host's oversized text is not copied into the WebAssembly memory", async 
   assert.equal(error, "lines is longer than 100000 bytes");
   const bytes = await (await frameOf("body")).evaluate(() => globalThis.wasmMemory.buffer.byteLength);
   assert.ok(bytes < 20e6, `${bytes} bytes`);
+});
+
+test("a playing run stops at the limit in bytes, and says so", async (t) => {
+  const setup = "raftglass servers=1 client-patience=1ms client-attempts=100000";
+  const body = `${setup}\ncrash S1\nask c1 "set x ${"y".repeat(65_000)}"`;
+  const { page, cluster } = await openCluster(t, {
+    query: "?script-url=large.raft&speed=10",
+    respondInstead: (name) => name === "large.raft" && { body },
+  });
+  await cluster.until(({ playing }) => !playing, "the end of the script");
+  await cluster.play();
+  await advanceUntil(page.getByRole("alert").filter({ hasText: "exceed 256 MiB" }));
+  const { timeUs } = await cluster.view();
+  await advance(page, 500);
+  assert.equal((await cluster.view()).timeUs, timeUs);
+  // The limit allows about 4,130 attempts.
+  assert.ok(timeUs > 4_000_000 && timeUs < 4_400_000, `${timeUs} µs`);
 });

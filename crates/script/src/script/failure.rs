@@ -139,6 +139,8 @@ pub enum WhyFailed {
     /// The script was stopped after this number of events, before all of its answers were evaluated or its
     /// challenge began.
     TooManyEvents(u64),
+    /// The run has exceeded [`World::MAX_BYTES`](raftglass_sim::World::MAX_BYTES).
+    TooManyBytes,
     /// No server has the role that the action names.
     NoServer(ServerRole),
     /// No earlier line defines the button that `press` names.
@@ -175,6 +177,7 @@ impl fmt::Display for WhyFailed {
                 f.write_str("no more events will happen, so there is nothing to wait for")
             }
             WhyFailed::TooManyEvents(limit) => write!(f, "the script did not finish within {limit} events"),
+            WhyFailed::TooManyBytes => raftglass_sim::ReplayError::TooManyBytes.fmt(f),
         }
     }
 }

@@ -357,6 +357,11 @@ impl World {
         // Always two draws, as for messages between servers.
         let arrives = self.now.plus(client.generator.within(dials.latency));
         let lost = client.generator.chance(dials.loss_ppm);
+        self.bytes += match &body {
+            ClientMessageBody::Ask { command } => command.len(),
+            ClientMessageBody::NotLeader { .. } => 0,
+            ClientMessageBody::Answer(answer) => answer.to_string().len(),
+        } as u64;
         let is_request = matches!(body, ClientMessageBody::Ask { .. });
         let read_key = client.call.as_ref().filter(|_| is_request).and_then(|call| call.read_key.clone());
         let id = self.network.next_id();

@@ -115,6 +115,11 @@ impl World {
         let led = matches!(raft.role(), Role::Leader(_)).then(|| raft.term());
         let result = call(raft, &mut output);
         self.milestones.record(raft, end, self.now);
+        let mut appended = end.next();
+        while let Some(entry) = raft.log().get(appended) {
+            self.bytes += World::ENTRY_BYTES + entry.command_bytes() as u64;
+            appended = appended.next();
+        }
         if led.is_some_and(|term| term < raft.term()) {
             server.deposed_in = led.map(|term| (term, self.events));
         }

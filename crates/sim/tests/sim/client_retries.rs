@@ -367,3 +367,20 @@ fn rejects_out_of_range_client_settings() {
     let impatient = ClientSettings { patience: Micros(999), ..defaults() };
     assert!(matches!(error(impatient), Some(SetupError::Dial { .. })));
 }
+
+#[test]
+fn the_size_of_a_run_counts_long_answers() {
+    let (mut world, leader) = cluster_with_leader(1, 1);
+    propose(&mut world, leader, &format!("set x {}", "y".repeat(65_000)));
+    advance_ms(&mut world, 100);
+    let mut requests = 0;
+    while !world.is_too_large() && requests < 5_000 {
+        requests += 1;
+        ask(&mut world, CLIENT, "get x");
+        while world.clients()[0].call().is_some() {
+            world.step();
+        }
+    }
+    // 256 MiB are 4,129.8 values. The write is one of them, and each request adds about 50 bytes.
+    assert!((4_120..4_130).contains(&requests), "{requests}");
+}

@@ -305,6 +305,7 @@ pub fn describe_failure(why: &WhyFailed) -> String {
             t!("The run never reaches {place}: something earlier was changed.", place)
         }
         WhyFailed::TooManyEvents(limit) => crate::cli::endless(*limit),
+        WhyFailed::TooManyBytes => crate::cli::too_many_bytes(),
         WhyFailed::NothingHappens => {
             t!("No more events will happen, so there is nothing to wait for.").to_owned()
         }
