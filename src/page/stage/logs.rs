@@ -259,7 +259,7 @@ impl Component for Logs {
         let active = active.map(|quorum| input::element_id(quorum.server, quorum.entry.index));
         let marks =
             overlay.as_ref().map(|overlay| overlay.marks.draw(&self.grid(), logs)).unwrap_or_default();
-        let key_forms = KeyForms::of(logs, &window, self.cell());
+        let key_forms = KeyForms::of(logs, &window, self.cell(), &cell::short_form);
         html! {
             <><section class="logs" aria-label={text::LOGS}>
                 if self.fixed_cell.is_none() {

@@ -35,6 +35,11 @@ pub fn command_in_short(payload: &Payload, max_width: usize) -> String {
         _ if is_lookalike(&full) => format!("“{}”", words.join(" ")),
         _ => words.join(" "),
     };
+    cut_to_width(short, max_width)
+}
+
+/// Truncates a text as [`command_in_short`] does.
+pub fn cut_to_width(short: String, max_width: usize) -> String {
     if display_width(&short) <= max_width {
         return short;
     }

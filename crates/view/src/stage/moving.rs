@@ -1,6 +1,6 @@
 //! Values that are animated between two events: the progress of messages, and the remaining time of timers.
 
-use super::logs::cell::fitted_command;
+use super::logs::cell::{fitted_command, short_form};
 use raftglass_raft::{Body, Message, ServerId, Term};
 use raftglass_sim::{Armed, Dials, InFlight, Micros, Setup, World};
 
@@ -66,8 +66,9 @@ pub fn cargo(message: &Message) -> Option<Cargo> {
 
 /// Abbreviates a command. A short word says more than its key does, so it stands alone if both do not fit.
 fn carried_command(payload: &raftglass_raft::Payload) -> String {
-    let command = fitted_command(payload, CARGO_WIDTH);
-    match fitted_command(payload, "x=".len() + CARGO_WIDTH + 1).strip_prefix("x=") {
+    let whole = short_form(payload);
+    let command = fitted_command(&whole, CARGO_WIDTH);
+    match fitted_command(&whole, "x=".len() + CARGO_WIDTH + 1).strip_prefix("x=") {
         Some(word) if command.ends_with('…') => word.to_owned(),
         _ => command,
     }

@@ -111,7 +111,7 @@ impl LogRow {
         Some(html! {
             <g {key} {class} id={input::element_id(view.id, index)} role="option"
                 aria-selected={if in_this_row { "true" } else { "false" }} data-index={index.0.to_string()} transform={format!("translate({x} {})", 1 + cell.band())}>
-                { shapes(&cell::shapes_in_row(view, index, window.is_leftmost(index), cell, &self.key_forms)) }
+                { shapes(&cell::shapes_in_row(view, index, window.is_leftmost(index), cell, &self.key_forms, &cell::short_form)) }
                 <title>{ text::entry_title(index, entry.term, &text::command(&entry.payload), state) + &retry.unwrap_or_default() }</title>
             </g>
         })

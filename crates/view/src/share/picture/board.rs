@@ -6,7 +6,7 @@ use super::{disks, svg};
 use crate::common::shape::Shape;
 use crate::learn::scene::Scene;
 use crate::stage::board::{Board, Layout, Plan, Table};
-use crate::stage::logs::cell::KeyForms;
+use crate::stage::logs::cell::{KeyForms, short_form};
 use crate::stage::logs::window::Window;
 use crate::stage::reason::Reason;
 use raftglass_raft::Index;
@@ -50,13 +50,21 @@ pub fn draw(world: &World, frame: &Frame, reason: Option<&Reason>, scene: &Scene
 
 fn cells(Table { layout, window, logs, .. }: Table) -> String {
     let (cell, mut svg) = (layout.cell(), String::new());
-    let keys = KeyForms::of(logs, &window, cell);
+    let keys = KeyForms::of(logs, &window, cell, &short_form);
     for (number, index) in (0..).zip(window.first..window.first + window.columns) {
         let x = f64::from(layout.cells + number * layout.column);
         let rows = (0..).map(|row| layout.top + row * layout.row).zip(logs);
-        svg::log_column(Index(index), number == 0, x, cell, &keys, rows, &mut |class, part| {
-            let _ = write!(svg, "<g class=\"{class}\">{part}</g>");
-        });
+        svg::log_column(
+            Index(index),
+            number == 0,
+            x,
+            cell,
+            (&keys, &short_form),
+            rows,
+            &mut |class, part| {
+                let _ = write!(svg, "<g class=\"{class}\">{part}</g>");
+            },
+        );
     }
     svg
 }

@@ -264,12 +264,20 @@ fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
     }
     let first = *newest(column).start();
     let window = Window { first, columns: columns as u64, cut: 0.0, column: cell.column };
-    let keys = cell::KeyForms::of(logs, &window, cell);
+    let keys = cell::KeyForms::of(logs, &window, cell, &cell::short_form);
     for (number, index) in (0..columns).zip(first..) {
         let x = f64::from(NAMES_WIDTH + number * column);
-        svg::log_column(Index(index), number == 0, x, cell, &keys, rows(), &mut |class, part| {
-            let _ = write!(svg, "<g class=\"{class}\">{part}</g>");
-        });
+        svg::log_column(
+            Index(index),
+            number == 0,
+            x,
+            cell,
+            (&keys, &cell::short_form),
+            rows(),
+            &mut |class, part| {
+                let _ = write!(svg, "<g class=\"{class}\">{part}</g>");
+            },
+        );
     }
     let last_used = last + u64::from(scene.details.contains(&Detail::NextIndex));
     let last_numbered = scene.entries.iter().map(|(_, index)| index.0).fold(last_used, u64::max);

@@ -3,6 +3,7 @@
 use super::animation::{Animations, Layer, simplify_curve};
 use super::clip::{Clip, FPS};
 use super::disks::{self, HEADING_HEIGHT, NAMES_WIDTH};
+use super::labels::ShortForms;
 use super::recording::{Flight, Frame, Recording};
 use super::{Picture, message};
 use crate::common::server_names::Names;
@@ -18,7 +19,7 @@ use crate::stage::moving::WHOLE;
 use crate::stage::reason::Grid;
 use crate::stage::server_shape::ServerShape;
 use crate::stage::service::Drawing;
-use raftglass_raft::{Index, Term};
+use raftglass_raft::{Index, Payload, Term};
 use raftglass_text::share::picture;
 use raftglass_text::{self as text, Sentence};
 use std::fmt::Write as _;
@@ -331,6 +332,8 @@ impl SvgWriter<'_> {
         } else {
             String::new()
         };
+        let short_forms = ShortForms::default();
+        let short_form = |payload: &Payload| short_forms.get(payload);
         let cells = self.layer(|frame, show| {
             let visible = window_of(frame);
             // The whole layer is shifted by the scroll offset.
@@ -338,11 +341,11 @@ impl SvgWriter<'_> {
             for heading in indexes::headings(&unshifted, last_index(&frame.logs), CELL) {
                 show("log-indexes", heading.to_string());
             }
-            let keys = cell::KeyForms::of(&frame.logs, &visible, CELL);
+            let keys = cell::KeyForms::of(&frame.logs, &visible, CELL, &short_form);
             for index in (visible.first..visible.first + visible.columns).map(Index) {
                 let x = (index.0 as f64 - 1.0) * COLUMN;
                 let rows = (0..).map(|row| HEADER_HEIGHT + ROW_HEIGHT * row).zip(&frame.logs);
-                log_column(index, index.0 == visible.first, x, CELL, &keys, rows, show);
+                log_column(index, index.0 == visible.first, x, CELL, (&keys, &short_form), rows, show);
             }
             let grid = grid(Window { first: 1, cut: 0.0, ..visible }, f64::INFINITY, ROW_HEIGHT, CELL);
             for outline in frame.lost_writes.iter().filter_map(|write| write.outline(&grid, &frame.logs)) {
@@ -410,15 +413,17 @@ pub fn log_column<'a>(
     is_leftmost: bool,
     x: f64,
     size: Cell,
-    keys: &cell::KeyForms,
+    (keys, short_form): (&cell::KeyForms, cell::ShortForm),
     rows: impl Iterator<Item = (i32, &'a LogView)>,
     show: &mut dyn FnMut(&str, String),
 ) {
     for (y, log) in rows {
         let Some(entry) = log.log.get(index) else { continue };
         let y = y + size.band();
-        let inside: String =
-            cell::shapes_in_row(log, index, is_leftmost, size, keys).iter().map(Shape::to_string).collect();
+        let inside: String = cell::shapes_in_row(log, index, is_leftmost, size, keys, short_form)
+            .iter()
+            .map(Shape::to_string)
+            .collect();
         show(&cell::class(log, index, entry), format!("<g transform=\"translate({x:.0} {y})\">{inside}</g>"));
     }
 }

@@ -64,7 +64,8 @@ impl Cell {
             return 0;
         }
         let head = self.head_width(entry.term) as i32;
-        let command = label_in_cell(&entry.payload, self.letters_beside(head), &KeyForms::default());
+        let command =
+            label_in_cell(short_form(&entry.payload), self.letters_beside(head), &KeyForms::default());
         if command.is_empty() { 0 } else { head }
     }
 
@@ -89,10 +90,19 @@ impl Cell {
     }
 }
 
+/// Returns an entry's whole command as the logs write it, such as `x=5`.
+#[must_use]
+pub fn short_form(payload: &Payload) -> String {
+    text::command_in_short(payload, usize::MAX)
+}
+
+/// [`short_form`], or a faster function with the same labels. That one reads the whole command, however long it is.
+pub type ShortForm<'a> = &'a dyn Fn(&Payload) -> String;
+
 /// Returns the display width of an entry's command in the logs panel, in characters.
 #[must_use]
 pub fn letters(payload: &Payload) -> usize {
-    let command = text::command_in_short(payload, usize::MAX);
+    let command = short_form(payload);
     // In a wide font, the estimate's error adds up to a character.
     command_width(&command) + usize::from(command.len() > 6)
 }
@@ -107,11 +117,17 @@ fn command_width(command: &str) -> usize {
     text::display_width(command) + wide_letters.count() / 2
 }
 
-/// Abbreviates a command to the width of `max_width` digits.
+/// Returns whether a command is at most `max_width` digits wide, without measuring a long one.
+fn fits(command: &str, max_width: usize) -> bool {
+    // A character has at most four bytes.
+    command.len() / 4 <= max_width && command_width(command) <= max_width
+}
+
+/// Abbreviates the [short form](short_form) of a command to the width of `max_width` digits.
 #[must_use]
-pub fn fitted_command(payload: &Payload, max_width: usize) -> String {
-    let mut forms = (1..=max_width + 1).rev().map(|length| text::command_in_short(payload, length));
-    forms.find(|command| command_width(command) <= max_width).unwrap_or_default()
+pub fn fitted_command(command: &str, max_width: usize) -> String {
+    let mut forms = (1..=max_width + 1).rev().map(|length| text::cut_to_width(command.to_owned(), length));
+    forms.find(|command| fits(command, max_width)).unwrap_or_default()
 }
 
 /// The abbreviation of each key in one table, such as `gre…=`: the longest that fits all cells that need one.
@@ -123,7 +139,7 @@ pub struct KeyForms {
 
 impl KeyForms {
     #[must_use]
-    pub fn of(logs: &[LogView], window: &Window, cell: Cell) -> KeyForms {
+    pub fn of(logs: &[LogView], window: &Window, cell: Cell, short_form: ShortForm) -> KeyForms {
         let mut forms = KeyForms::default();
         for view in logs {
             for index in (window.first..window.first + window.columns).map(Index) {
@@ -131,16 +147,15 @@ impl KeyForms {
                 let is_first =
                     window.is_leftmost(index) || view.log.term_at(index.previous()) != Some(entry.term);
                 let head = cell.head(entry, is_first || view.conflicts(index));
-                forms.make_room(&entry.payload, cell.letters_beside(head));
+                forms.make_room(&short_form(&entry.payload), cell.letters_beside(head));
             }
         }
         forms
     }
 
     /// Shortens the abbreviation of a write's key as far as a cell of `max_width` needs it.
-    fn make_room(&mut self, payload: &Payload, max_width: usize) {
-        let command = text::command_in_short(payload, usize::MAX);
-        let Some((key, value)) = key_and_value(&command) else { return };
+    fn make_room(&mut self, command: &str, max_width: usize) {
+        let Some((key, value)) = key_and_value(command) else { return };
         let (KeyPart::Letters(letters), _) = fit_write(key, value, max_width) else { return };
         match self.shortened.iter_mut().find(|(other, _)| other == key) {
             Some((_, kept)) => *kept = letters.min(*kept),
@@ -183,7 +198,7 @@ fn abbreviation(text: &str, letters: usize) -> String {
 
 /// Returns the parts of a write's key and value that fit into `max_width`. The value is empty if nothing fits.
 fn fit_write(key: &str, value: &str, max_width: usize) -> (KeyPart, String) {
-    let fits = |part: KeyPart, value: &str| command_width(&part.label(key, value)) <= max_width;
+    let fits = |part: KeyPart, value: &str| fits(&part.label(key, value), max_width);
     let lengths = (1..max_width).rev();
 
     // The value tells a write from the others, so it stays whole even if the key has to go.
@@ -205,12 +220,11 @@ fn fit_write(key: &str, value: &str, max_width: usize) -> (KeyPart, String) {
 }
 
 /// Like [`fitted_command`], but a write is shortened by [`fit_write`], with the table's abbreviation of its key.
-fn label_in_cell(payload: &Payload, max_width: usize, keys: &KeyForms) -> String {
-    let whole = text::command_in_short(payload, usize::MAX);
-    if command_width(&whole) <= max_width {
+fn label_in_cell(whole: String, max_width: usize, keys: &KeyForms) -> String {
+    if fits(&whole, max_width) {
         return whole;
     }
-    let Some((key, value)) = key_and_value(&whole) else { return fitted_command(payload, max_width) };
+    let Some((key, value)) = key_and_value(&whole) else { return fitted_command(&whole, max_width) };
     let (mut part, value) = fit_write(key, value, max_width);
     if let (KeyPart::Letters(own), Some(shared)) = (part, keys.letters(key)) {
         part = KeyPart::Letters(own.min(shared));
@@ -239,7 +253,7 @@ pub fn class(view: &LogView, index: Index, entry: &Entry) -> String {
 /// corner of its box, so the band is above it.
 #[must_use]
 pub fn shapes(entry: &Entry, conflicts: bool, cell: Cell) -> Vec<Shape> {
-    draw(None, entry, conflicts, cell, &KeyForms::default())
+    draw(None, entry, conflicts, cell, &KeyForms::default(), &short_form)
 }
 
 /// Like [`shapes`], for an entry in its row. It continues the band of its term unless it `is_leftmost`, and a retry
@@ -251,6 +265,7 @@ pub fn shapes_in_row(
     is_leftmost: bool,
     cell: Cell,
     keys: &KeyForms,
+    short_form: ShortForm,
 ) -> Vec<Shape> {
     let Some(entry) = view.log.get(index) else { return Vec::new() };
     let (before, retry) = (view.log.term_at(index.previous()).filter(|_| !is_leftmost), view.retry(index));
@@ -260,7 +275,8 @@ pub fn shapes_in_row(
         retry.filter(|(_, is_skipped)| *is_skipped).map(|_| text::stage::service::SKIPPED.as_str())
     };
     let relabelled = label.map(|label| Entry::command(entry.term, label.as_bytes()));
-    let mut shapes = draw(before, relabelled.as_ref().unwrap_or(entry), view.conflicts(index), cell, keys);
+    let mut shapes =
+        draw(before, relabelled.as_ref().unwrap_or(entry), view.conflicts(index), cell, keys, short_form);
     shapes.extend(retry.map(|_| Shape::Group {
         class: "retry-mark",
         transform: format!("translate({} 1)", cell.column as i32 - GAP - 4),
@@ -269,7 +285,14 @@ pub fn shapes_in_row(
     shapes
 }
 
-fn draw(before: Option<Term>, entry: &Entry, conflicts: bool, cell: Cell, keys: &KeyForms) -> Vec<Shape> {
+fn draw(
+    before: Option<Term>,
+    entry: &Entry,
+    conflicts: bool,
+    cell: Cell,
+    keys: &KeyForms,
+    short_form: ShortForm,
+) -> Vec<Shape> {
     let (band, is_first) = (cell.band(), before != Some(entry.term));
     let (width, height) = (cell.column as i32 - GAP, cell.height - band - 2);
     let baseline = |middle: i32| middle + (cell.letter * 0.62).round() as i32;
@@ -303,7 +326,7 @@ fn draw(before: Option<Term>, entry: &Entry, conflicts: bool, cell: Cell, keys: 
             cell.term_label(entry.term, head),
         ));
     }
-    let command = label_in_cell(&entry.payload, cell.letters_beside(head), keys);
+    let command = label_in_cell(short_form(&entry.payload), cell.letters_beside(head), keys);
     if !cell.has_only_term && !command.is_empty() {
         let class = if command.starts_with('“') { "entry-command no-effect" } else { "entry-command" };
         shapes.push(Shape::words(class, (head + width) / 2, baseline(height / 2), command));
@@ -399,10 +422,10 @@ mod tests {
         let logs: Vec<_> = world.servers().map(|server| LogView::new(server, &world, None)).collect();
         let cell = Cell { column, height, letter: LETTER, has_term: true, has_only_term: false };
         let columns = writes.len() as u64;
-        let keys = KeyForms::of(&logs, &Window { first: 1, columns, cut: 0.0, column }, cell);
+        let keys = KeyForms::of(&logs, &Window { first: 1, columns, cut: 0.0, column }, cell, &short_form);
         [&logs[0], &logs[2]].map(|view| {
-            let shapes =
-                (1..=columns).flat_map(|index| shapes_in_row(view, Index(index), index == 1, cell, &keys));
+            let shapes = (1..=columns)
+                .flat_map(|index| shapes_in_row(view, Index(index), index == 1, cell, &keys, &short_form));
             let command = |shape| match shape {
                 Shape::Words { class: "entry-command", words, .. } => Some(words),
                 _ => None,

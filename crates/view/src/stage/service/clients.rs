@@ -1,6 +1,7 @@
 //! The clients that are drawn, from the moment they send a request until shortly after its outcome.
 
 use super::shortened;
+use super::values::read_key;
 use super::wrong_answer::{client_name, current_wrong_answer};
 use crate::stage::waiting;
 use raftglass_node::kv::{Answer, Command, RequestTag};
@@ -269,7 +270,7 @@ impl Source<'_> {
     fn view(self, world: &World, marks_wrong: bool) -> Option<ClientView> {
         let (name, command, server) = self.request()?;
         let (answer, origin) = (self.answer(), self.origin());
-        let has_read = answer.is_ok() && matches!(command.parse(), Ok(Command::Get { .. }));
+        let has_read = answer.is_ok() && read_key(&command).is_some();
         let is_wrong = marks_wrong
             && answer.is_ok()
             && world.check_client_history().wrong.iter().any(|wrong| wrong.request.origin == origin);

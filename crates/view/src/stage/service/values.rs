@@ -62,18 +62,29 @@ pub(super) fn latest_key(world: &World) -> Option<String> {
     if let Some(wrong) = current_wrong_answer(world) {
         return Some(wrong.request.command.key().to_owned());
     }
-    let committed =
-        world.servers().filter_map(|server| latest_change(world, server.log(), world.committed_upto()));
+    let mut logs: Vec<&Log> = world.servers().map(Server::log).collect();
+    // Most servers have the same last committed entry, and a long one is slow to parse.
+    logs.dedup_by_key(|log| newest_first(log, world.committed_upto()).next());
+    let committed = logs.iter().filter_map(|log| latest_change(world, log, world.committed_upto()));
     let read = world.reads().back().map(|read| (read.at, read.key.clone()));
-    let asked = world.journeys().rev().find_map(|journey| match journey.command.parse() {
-        Ok(Command::Get { key }) => Some((journey.since, key)),
-        _ => None,
-    });
+    let asked = world.journeys().rev().find_map(|journey| Some((journey.since, read_key(&journey.command)?)));
     let latest = committed.chain(read).chain(asked).max_by_key(|(at, _)| *at).map(|(_, key)| key);
     latest.or_else(|| {
         let logs = world.servers().map(Server::log);
         logs.filter_map(|log| newest_first(log, log.last_index()).find_map(|(_, entry)| key_of(entry))).next()
     })
+}
+
+/// Returns the key of a `get` command.
+pub(super) fn read_key(command: &str) -> Option<String> {
+    // The value of a write may be long.
+    if command.starts_with("set ") || command.starts_with("cas ") {
+        return None;
+    }
+    match command.parse() {
+        Ok(Command::Get { key }) => Some(key),
+        _ => None,
+    }
 }
 
 /// Returns the key that the default screen shows.
