@@ -2,22 +2,24 @@
 //! still one.
 
 use crate::page::common::dom::generated_file::{Content, File};
+use crate::page::common::job::{Job, Progress};
 use crate::page::common::message::Msg;
 use crate::page::common::message::tools::SvgExportMsg;
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::dialog_header;
 use crate::page::common::widgets::download;
-use crate::page::common::widgets::memoized_component::on_event;
-use crate::page::timeline::Timeline;
+use crate::page::common::widgets::memoized_component::{Part, on_event, part};
+use crate::page::timeline::{Timeline, emit_deferred};
 use js_sys::encode_uri_component;
 use raftglass_embed::Speed;
-use raftglass_sim::{Micros, ReplayEnd, World};
+use raftglass_sim::{Micros, Record, ReplayEnd, World};
 use raftglass_text::share::picture as text;
 use raftglass_view::learn::scene::Scene;
-use raftglass_view::share::picture::{Clip, Picture, Refusal, picture, still, still_of_scene};
+use raftglass_view::share::picture::{Clip, Picture, Refusal, picture_in_pieces, still, still_of_scene};
 use raftglass_view::stage::board::Plan;
 use raftglass_view::timeline::Kind;
+use std::mem;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{AttrValue, Callback, Event, Html, TargetCast as _, html};
 
@@ -34,7 +36,12 @@ struct SvgExportOptions {
     range: (u64, u64),
     /// Speed of the animation, unless the range is too long for it.
     speed: Speed,
-    preview: Result<Preview, String>,
+    /// The latest finished preview. It stays while the next one is drawn, so that the dialog keeps its size.
+    preview: Option<Result<Preview, String>>,
+    /// The drawing of `range`, while it is unfinished.
+    job: Option<Job<Result<Preview, String>>>,
+    /// Whether *Save* was pressed during that drawing.
+    saves_when_drawn: bool,
 }
 
 struct Preview {
@@ -55,44 +62,58 @@ impl SvgExportTool {
             let speed = run.playback.speed.min(Speed::START);
             let end = default_end(timeline, cursor, virtual_millis(DEFAULT_LENGTH_SECS, speed));
             let range = (start_of(end, DEFAULT_LENGTH_SECS, speed), end);
-            SvgExportOptions { cursor, range, speed, preview: render_preview(run, timeline, range, speed) }
+            let mut options =
+                SvgExportOptions { cursor, range, speed, preview: None, job: None, saves_when_drawn: false };
+            options.draw(range, run, timeline);
+            options
         });
     }
 
     pub fn handle_message(&mut self, run: &RunState, timeline: &Timeline, msg: &SvgExportMsg) {
         let Some(options) = &mut self.options else { return };
         match msg {
-            SvgExportMsg::Range(from, to) => {
-                options.range = (*from, (*to).min(options.cursor));
-                options.preview = render_preview(run, timeline, options.range, options.speed);
-            }
-            SvgExportMsg::Save => {
-                let Ok(preview) = &options.preview else { return };
-                save(run, &format!("{}ms", options.range.0), &preview.picture);
-            }
+            SvgExportMsg::Range(from, to) => options.draw((*from, *to), run, timeline),
+            SvgExportMsg::From(from) => options.draw((*from, options.range.1), run, timeline),
+            SvgExportMsg::To(to) => options.draw((options.range.0, *to), run, timeline),
+            SvgExportMsg::Continue => options.run_slice(run.on),
+            SvgExportMsg::Save => options.saves_when_drawn = true,
             // It needs the open task: see `save_still`.
             SvgExportMsg::SaveStill => {}
+        }
+        if options.job.is_none()
+            && mem::take(&mut options.saves_when_drawn)
+            && let Some(Ok(preview)) = &options.preview
+        {
+            save(run, &format!("{}ms", options.range.0), &preview.picture);
         }
     }
 
     pub fn view(&self, on: &Callback<Msg>) -> Html {
         let Some(options) = &self.options else { return Html::default() };
+        // The button stays during a drawing, which a click on it starts by taking the focus from a field.
+        let save_row = |status: Html| {
+            html! {
+                <div class="share-file">
+                    { Button { class: "main", ..Button::new(text::SAVE, SvgExportMsg::Save.into()) }.view(on) }
+                    { status }
+                </div>
+            }
+        };
         html! {
             <div class="share moving">
                 { dialog_header(text::MOVING, on) }
                 <p class="hint">{ text::ABOUT }</p>
                 <div class="share-file">{ options.fields(on) }</div>
-                { match &options.preview {
-                    Ok(Preview { picture, data_url }) => html! {
-                        <>
-                            <img src={data_url} alt={picture.title.clone()} />
-                            <div class="share-file">
-                                { Button { class: "main", ..Button::new(text::SAVE, SvgExportMsg::Save.into()) }.view(on) }
-                                <p class="hint" role="status">{ text::size(picture.svg.len(), picture.millis) }</p>
-                            </div>
-                        </>
-                    },
-                    Err(error) => html! { <p class="failed" role="status">{ error }</p> },
+                if let Some(Ok(Preview { picture, data_url })) = &options.preview {
+                    <img src={data_url} alt={picture.title.clone()} />
+                }
+                { match (&options.job, &options.preview) {
+                    (Some(job), _) => save_row(job.view(text::DRAWING)),
+                    (None, Some(Ok(Preview { picture, .. }))) => save_row(html! {
+                        <p class="hint" role="status">{ text::size(picture.svg.len(), picture.millis) }</p>
+                    }),
+                    (None, Some(Err(error))) => html! { <p class="failed" role="status">{ error }</p> },
+                    (None, None) => Html::default(),
                 } }
                 <div class="share-file">{ Button::new(text::SAVE_STILL, SvgExportMsg::SaveStill.into()).view(on) }</div>
             </div>
@@ -119,22 +140,27 @@ fn save(run: &RunState, suffix: &str, picture: &Picture) {
 }
 
 impl SvgExportOptions {
+    /// Begins to draw a range, in place of any unfinished drawing.
+    fn draw(&mut self, range: (u64, u64), run: &RunState, timeline: &Timeline) {
+        self.range = range;
+        let (from, to) = (Micros::from_millis(self.range.0), Micros::from_millis(self.range.1));
+        let clip = Clip { from, to, speed: self.speed, title: None }.fitted();
+        let replay = replay_start(run, timeline, from);
+        self.job = Some(Job::new(|progress| render_preview(replay, clip, progress)));
+        self.run_slice(run.on);
+    }
+
+    fn run_slice(&mut self, on: &Callback<Msg>) {
+        let Some(job) = &mut self.job else { return };
+        match job.run_slice() {
+            Some(preview) => (self.preview, self.job) = (Some(preview), None),
+            None => emit_deferred(on, SvgExportMsg::Continue),
+        }
+    }
+
     fn fields(&self, on: &Callback<Msg>) -> Html {
-        let (from, to) = self.range;
-        let (cursor, speed) = (self.cursor, self.speed);
-        let field = |name, value: u64, is_start: bool| {
-            let on_change = on_event(on, move |event: Event| {
-                let typed = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
-                Some(if is_start { SvgExportMsg::Range(typed, to) } else { SvgExportMsg::Range(from, typed) })
-            });
-            html! {
-                <label>
-                    { name }
-                    <input type="number" min="0" max={cursor.to_string()} value={value.to_string()} onchange={on_change} />
-                    { "ms" }
-                </label>
-            }
-        };
+        let SvgExportOptions { cursor, range: (from, to), speed, .. } = *self;
+        let field = |value, is_start| part(TimeField { value, is_start, cursor, on: on.clone() });
         let on_length = on_event(on, move |event: Event| {
             let seconds = event.target_dyn_into::<HtmlSelectElement>()?.value().parse().ok()?;
             Some(SvgExportMsg::Range(start_of(cursor, seconds, speed), cursor))
@@ -148,9 +174,38 @@ impl SvgExportOptions {
                         <option value={seconds.to_string()} selected={is_selected(*seconds)}>{ text::last(virtual_millis(*seconds, speed)) }</option>
                     }) }
                 </select>
-                { field(text::FROM, from, true) }
-                { field(text::TO, to, false) }
+                { field(from, true) }
+                { field(to, false) }
             </>
+        }
+    }
+}
+
+/// The field for one end of the range. It is memoized, because a render would erase what is being typed.
+#[derive(PartialEq)]
+struct TimeField {
+    value: u64,
+    is_start: bool,
+    cursor: u64,
+    on: Callback<Msg>,
+}
+
+impl Part for TimeField {
+    fn view(&self) -> Html {
+        let TimeField { value, is_start, cursor, ref on } = *self;
+        let on_change = on_event(on, move |event: Event| {
+            let field = event.target_dyn_into::<HtmlInputElement>()?;
+            let time = cursor.min(field.value().parse().ok()?);
+            // A time that is limited to the current one causes no render.
+            field.set_value(&time.to_string());
+            Some(if is_start { SvgExportMsg::From(time) } else { SvgExportMsg::To(time) })
+        });
+        html! {
+            <label>
+                { if is_start { text::FROM } else { text::TO } }
+                <input type="number" min="0" max={cursor.to_string()} value={value.to_string()} onchange={on_change} />
+                { "ms" }
+            </label>
         }
     }
 }
@@ -177,16 +232,8 @@ fn virtual_millis(seconds: u64, speed: Speed) -> u64 {
     seconds * u64::from(speed.millionths()) / 1_000
 }
 
-/// Replays a range given in milliseconds of virtual time, and renders it as an animated SVG. Returns an error
-/// message if that fails.
-fn render_preview(
-    run: &RunState,
-    timeline: &Timeline,
-    (from, to): (u64, u64),
-    speed: Speed,
-) -> Result<Preview, String> {
-    let (from, to) = (Micros::from_millis(from), Micros::from_millis(to));
-    let clip = Clip { from, to, speed, title: None }.fitted();
+/// Returns a state of the viewed branch that is not after `from`, and the branch's record.
+fn replay_start(run: &RunState, timeline: &Timeline, from: Micros) -> Result<(World, Record), String> {
     let session = &*run.session;
     let travel = timeline.past_access().travel();
     let replayed = travel.and_then(|travel| {
@@ -195,19 +242,27 @@ fn render_preview(
             travel.record(session, travel.viewed())?.clone(),
         ))
     });
-    let (start, record) = match replayed {
-        Some(replayed) => replayed,
-        None => {
-            let world = session.world();
-            let start = World::new(world.setup().clone()).map_err(|error| error.to_string())?;
-            (start, world.record().clone())
-        }
-    };
-    let picture = picture(start, &record, &clip).map_err(|refusal| match refusal {
-        // The refusal's own message suggests a higher speed, which only the CLI has.
-        Refusal::TooLong(_) => text::part_too_long(Clip::max_length()),
-        _ => refusal.message(),
-    })?;
+    if let Some(replayed) = replayed {
+        return Ok(replayed);
+    }
+    let world = session.world();
+    Ok((World::new(world.setup().clone()).map_err(|error| error.to_string())?, world.record().clone()))
+}
+
+/// Renders a clip as an animated SVG. Returns an error message if that fails.
+async fn render_preview(
+    replay: Result<(World, Record), String>,
+    clip: Clip,
+    progress: Progress,
+) -> Result<Preview, String> {
+    let (start, record) = replay?;
+    let mut pause = async |done, total| progress.pause(done, total).await;
+    let picture =
+        picture_in_pieces(start, &record, &clip, &mut pause).await.map_err(|refusal| match refusal {
+            // The refusal's own message suggests a higher speed, which only the CLI has.
+            Refusal::TooLong(_) => text::part_too_long(Clip::max_length()),
+            _ => refusal.message(),
+        })?;
     let data_url = format!("data:image/svg+xml,{}", String::from(encode_uri_component(&picture.svg)));
     Ok(Preview { picture, data_url: data_url.into() })
 }

@@ -64,3 +64,48 @@ test("beyond the limit, the dialog names the longest part, which it does export"
   assert.equal(await choose(0, 300_001), "An animation can show at most 300000 ms of a run. Choose a shorter part.");
   assert.match(await choose(1, 300_001), /plays for 32 s$/);
 });
+
+test("a long part shows its progress, and gives way to a newer choice", async (t) => {
+  const { page, dialog, choose } = await openExport(t, STORY, "10");
+  assert.match(await choose(0, 100), /plays for 7 s$/);
+  // The drawing cannot finish within this one task.
+  const during = await dialog.getByRole("spinbutton", { name: "to" }).evaluate(async (field) => {
+    const enter = async (value) => {
+      field.value = value;
+      field.dispatchEvent(new Event("change", { bubbles: true }));
+      await new Promise((resolve) => setTimeout(resolve));
+    };
+    await enter("1400");
+    const shown = field.closest("dialog").innerText;
+    await enter("200");
+    return shown;
+  });
+  assert.match(during, /Drawing the animation…/);
+  assert.doesNotMatch(during, /plays for/);
+  await rendered(page);
+  assert.match(await dialog.getByRole("status").innerText(), /plays for 12 s$/);
+});
+
+test("a drawing keeps what is being typed, and saves when it is done", async (t) => {
+  const { page, dialog, choose } = await openExport(t, STORY, "10");
+  await choose(1300, 1400);
+  const [from, to] = ["From", "to"].map((name) => dialog.getByRole("spinbutton", { name }));
+  await from.fill("0");
+  // Types as soon as the progress appears.
+  await to.evaluate((field) => new Promise((resolve) => {
+    const dialog = field.closest("dialog");
+    const observer = new MutationObserver(() => {
+      if (!dialog.querySelector("progress")?.value) return;
+      observer.disconnect();
+      resolve((field.value = "900"));
+    });
+    observer.observe(dialog, { subtree: true, childList: true, attributes: true });
+    field.focus();
+  }));
+  await dialog.getByRole("status").filter({ hasText: "plays for 32 s" }).waitFor();
+  assert.equal(await to.inputValue(), "900");
+  await from.fill("100");
+  const [download] = await Promise.all([page.waitForEvent("download"), dialog.getByRole("button", { name: "Save as SVG" }).click()]);
+  assert.equal(download.suggestedFilename(), "raftglass-7-100ms.svg");
+  assert.equal(await page.evaluate(() => document.activeElement.textContent), "Save as SVG");
+});

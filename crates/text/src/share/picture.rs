@@ -59,6 +59,7 @@ pub const PART: Label = label!("Part of the run");
 pub const FROM: Label = label!("From");
 /// Label of the field for the virtual time at which an animated SVG ends.
 pub const TO: Label = label!("to");
+pub const DRAWING: Label = label!("Drawing the animation…");
 pub const SAVE: Label = label!("Save as SVG");
 pub const SAVE_STILL: Label = label!("Save a still picture");
 

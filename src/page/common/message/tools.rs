@@ -81,6 +81,12 @@ pub enum StoryboardMsg {
 pub enum SvgExportMsg {
     /// Sets the start and end of the exported image, in milliseconds of virtual time.
     Range(u64, u64),
+    /// Sets only the start.
+    From(u64),
+    /// Sets only the end.
+    To(u64),
+    /// Continues drawing the preview for one time slice.
+    Continue,
     Save,
     /// Saves the displayed moment as a still picture.
     SaveStill,

@@ -10,6 +10,10 @@ use crate::stage::service::{LostWrite, Parts, ServiceView, current_wrong_answer,
 use raftglass_raft::{ServerId, Term};
 use raftglass_sim::{InFlight, Micros, Record, ReplayEnd, Violation, Weight, World, weight};
 use raftglass_text::{self as text, Sentence};
+use raftglass_trace::Pause;
+
+/// Number of events that are replayed between two pauses: about a millisecond of work.
+const EVENTS_PER_PIECE: u64 = 1_000;
 
 /// The view models of all frames of a clip (the part of a run that is exported as an animated SVG).
 pub struct Recording {
@@ -106,12 +110,24 @@ fn step(flight: &InFlight, now: Micros) -> (f64, u8) {
 }
 
 impl Recording {
-    pub fn new(mut world: World, record: &Record, clip: &Clip) -> Result<Recording, Refusal> {
+    pub async fn new(
+        mut world: World,
+        record: &Record,
+        clip: &Clip,
+        pause: &mut impl Pause,
+    ) -> Result<Recording, Refusal> {
         let mut recording = Recording { frames: Vec::new(), flights: Vec::new(), still: 0 };
         let (mut narrator, mut best, mut before) = (Narrator::default(), None, None);
         let mut flight_ids = Interner::default();
-        for (number, moment) in clip.frames()?.into_iter().enumerate() {
-            record.advance_world(&mut world, ReplayEnd::Time(moment), u64::MAX).map_err(Refusal::Replay)?;
+        let moments = clip.frames()?;
+        for (number, &moment) in moments.iter().enumerate() {
+            loop {
+                pause(number, moments.len()).await;
+                let replayed = record.advance_world(&mut world, ReplayEnd::Time(moment), EVENTS_PER_PIECE);
+                if replayed.map_err(Refusal::Replay)? {
+                    break;
+                }
+            }
             let known = narrator.current().map(|current| current.number);
             narrator.listen(1_000.0 / FPS as f64, true, &world, &|_| false);
             let current = narrator.current();

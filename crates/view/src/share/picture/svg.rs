@@ -22,6 +22,7 @@ use crate::stage::service::Drawing;
 use raftglass_raft::{Index, Payload, Term};
 use raftglass_text::share::picture;
 use raftglass_text::{self as text, Sentence};
+use raftglass_trace::Pause;
 use std::fmt::Write as _;
 
 pub const STYLE: &str = include_str!("picture.css");
@@ -46,7 +47,7 @@ const MAX_LINE_WIDTH: usize = 152;
 /// Length of the pause at the end, in frames, which leaves time to read the last sentence.
 const PAUSE_FRAMES: usize = 100;
 
-pub fn draw(recording: &Recording, clip: &Clip) -> Picture {
+pub async fn draw(recording: &Recording, clip: &Clip, pause: &mut impl Pause) -> Picture {
     let servers = recording.frames.first().map_or(0, |frame| frame.servers.len());
     let last = recording.frames.len().saturating_sub(1);
     let stage = if servers > 5 { LARGE_STAGE_HEIGHT } else { STAGE_HEIGHT };
@@ -56,19 +57,19 @@ pub fn draw(recording: &Recording, clip: &Clip) -> Picture {
         last,
         ring: Ring::round(servers, f64::from(WIDTH), f64::from(stage)),
         animations: Animations::new(last, PAUSE_FRAMES, recording.still),
+        pause,
+        layers: 0,
     };
     let logs_top = SENTENCE_HEIGHT + stage + HEADING_HEIGHT + 8;
-    let [behind, in_front] = writer.service();
+    let [behind, in_front] = writer.service().await;
+    let sentence = writer.sentence().await;
+    let cluster = [writer.lines().await, writer.flights().await, writer.servers().await].concat();
+    let disks = writer.logs(logs).await;
     let parts = [
-        writer.sentence(),
+        sentence,
         // Servers are drawn last, so that messages pass beneath their sender and receiver.
-        format!(
-            "<g transform=\"translate(0 {SENTENCE_HEIGHT})\">{behind}{}{}{}{in_front}</g>",
-            writer.lines(),
-            writer.flights(),
-            writer.servers()
-        ),
-        format!("<g transform=\"translate({SIDE_MARGIN} {})\">{}</g>", logs_top, writer.logs(logs)),
+        format!("<g transform=\"translate(0 {SENTENCE_HEIGHT})\">{behind}{cluster}{in_front}</g>"),
+        format!("<g transform=\"translate({SIDE_MARGIN} {logs_top})\">{disks}</g>"),
         format!(
             "<g transform=\"translate({SIDE_MARGIN} {})\">{}</g>",
             logs_top + logs + 6,
@@ -150,39 +151,53 @@ fn definitions(recording: &Recording) -> String {
     definitions
 }
 
-struct SvgWriter<'a> {
+struct SvgWriter<'a, P> {
     recording: &'a Recording,
     last: usize,
     ring: Ring,
     animations: Animations,
+    pause: &'a mut P,
+    /// Number of calls of [`SvgWriter::layer`] that have finished.
+    layers: usize,
 }
 
-impl SvgWriter<'_> {
+impl<P: Pause> SvgWriter<'_, P> {
+    /// Reports the progress at this frame of the current layer.
+    async fn pause(&mut self, frame: usize) {
+        // The sentence, the lines, the heads of the rows and the cells have a layer each, and a server has three.
+        let (frames, layers) = (self.last + 1, 4 + 3 * self.ring.servers.len());
+        (self.pause)(self.layers * frames + frame, layers * frames).await;
+    }
+
     /// Renders a part of the picture that changes between frames. `show` is called for each frame, with a
     /// callback that takes a CSS class and an SVG fragment visible in that frame.
-    fn layer(&mut self, show: impl Fn(&Frame, &mut dyn FnMut(&str, String))) -> String {
+    async fn layer(&mut self, show: impl Fn(&Frame, &mut dyn FnMut(&str, String))) -> String {
         let mut layer = Layer::default();
         for (number, frame) in self.recording.frames.iter().enumerate() {
             show(frame, &mut |class, svg| layer.show(number, class, svg));
+            self.pause(number).await;
         }
+        self.layers += 1;
         self.animations.layer(&layer)
     }
 
-    fn sentence(&mut self) -> String {
+    async fn sentence(&mut self) -> String {
         self.layer(|frame, show| {
             show("told", sentence_lines(&frame.sentence_or_default(), MAX_LINE_WIDTH).concat());
         })
+        .await
     }
 
-    fn lines(&mut self) -> String {
+    async fn lines(&mut self) -> String {
         let ring = self.ring.clone();
         self.layer(|frame, show| {
             lines(&ring, frame).iter().for_each(|line| show("", line.to_string()));
         })
+        .await
     }
 
     /// Renders the parts of the service that are behind the ring, and those in front of it.
-    fn service(&mut self) -> [String; 2] {
+    async fn service(&mut self) -> [String; 2] {
         let (mut layers, mut number) = ([Layer::default(), Layer::default()], 0);
         for frames in self.recording.frames.chunk_by(|one, other| one.service == other.service) {
             let parts = frames.first().map(|frame| service(&self.ring, frame, true)).unwrap_or_default();
@@ -191,36 +206,45 @@ impl SvgWriter<'_> {
                     shapes.iter().for_each(|shape| layer.show(number, "", shape.clone()));
                 }
                 number += 1;
+                self.pause(0).await;
             }
         }
         layers.map(|layer| self.animations.layer(&layer))
     }
 
-    fn servers(&mut self) -> String {
-        let (ring, names, mut svg) = (self.ring.clone(), Names::default(), String::new());
-        let radius = ring.radius.round() as i32;
+    async fn servers(&mut self) -> String {
+        let (ring, mut svg) = (self.ring.clone(), String::new());
         for (server, at) in ring.servers.iter().enumerate() {
-            let layer = |writer: &mut SvgWriter, pieces: &dyn Fn(&ServerShape) -> Vec<String>| {
-                writer.layer(|frame, show| {
-                    let Some(view) = frame.servers.get(server) else { return };
-                    let shape = ServerShape { view, radius, names: &names, is_row_head: false };
-                    pieces(&shape).into_iter().for_each(|piece| show(&shape.class(), piece));
-                })
-            };
             let _ = write!(svg, "<g transform=\"translate({:.0} {:.0})\">", at.x, at.y);
-            svg += &layer(self, &|shape| vec![shape.disc().iter().map(Shape::to_string).collect()]);
+            svg += &self
+                .server_layer(server, &|shape| vec![shape.disc().iter().map(Shape::to_string).collect()])
+                .await;
             let arc = self.timer(server);
-            svg += &layer(self, &|shape| {
+            let timer = |shape: &ServerShape| {
                 vec![format!(
                     "<circle class=\"timer m\" r=\"{}\" pathLength=\"{WHOLE}\" stroke-dasharray=\"{WHOLE}\" \
                      transform=\"rotate(-90)\"{arc}/>",
                     shape.ring()
                 )]
-            });
-            svg += &layer(self, &|shape| shape.words().iter().map(Shape::to_string).collect());
+            };
+            svg += &self.server_layer(server, &timer).await;
+            svg += &self
+                .server_layer(server, &|shape| shape.words().iter().map(Shape::to_string).collect())
+                .await;
             svg.push_str("</g>");
         }
         svg
+    }
+
+    /// Renders a layer with the fragments that `pieces` returns for the server at this position.
+    async fn server_layer(&mut self, server: usize, pieces: &dyn Fn(&ServerShape) -> Vec<String>) -> String {
+        let (names, radius) = (Names::default(), self.ring.radius.round() as i32);
+        self.layer(|frame, show| {
+            let Some(view) = frame.servers.get(server) else { return };
+            let shape = ServerShape { view, radius, names: &names, is_row_head: false };
+            pieces(&shape).into_iter().for_each(|piece| show(&shape.class(), piece));
+        })
+        .await
     }
 
     /// Returns the attributes that animate the arc of a server's timer.
@@ -233,9 +257,13 @@ impl SvgWriter<'_> {
         format!(" stroke-dashoffset=\"{still}\"{style}")
     }
 
-    fn flights(&mut self) -> String {
-        let recording = self.recording;
-        recording.flights.iter().filter_map(|flight| self.flight(flight)).collect()
+    async fn flights(&mut self) -> String {
+        let mut svg = String::new();
+        for flight in &self.recording.flights {
+            svg.extend(self.flight(flight));
+            self.pause(0).await;
+        }
+        svg
     }
 
     fn flight(&mut self, flight: &Flight) -> Option<String> {
@@ -305,22 +333,24 @@ impl SvgWriter<'_> {
         Some(format!("<g class=\"{class}\"{at}{}>{drawing}</g>", self.animations.animation(keyframes)))
     }
 
-    fn logs(&mut self, height: i32) -> String {
+    async fn logs(&mut self, height: i32) -> String {
         let width = WIDTH - 2 * SIDE_MARGIN - NAMES_WIDTH;
         let window_of = |frame: &Frame| window(&frame.logs, width);
         let mut svg = disks::panel(NAMES_WIDTH + width, height, true, true);
-        svg += &self.layer(|frame, show| {
-            for (row, view) in (0..).zip(&frame.servers) {
-                show(
-                    "",
-                    disks::row_head(
-                        view,
-                        HEADER_HEIGHT + ROW_HEIGHT * row + (CELL.height + CELL.band()) / 2,
-                        true,
-                    ),
-                );
-            }
-        });
+        svg += &self
+            .layer(|frame, show| {
+                for (row, view) in (0..).zip(&frame.servers) {
+                    show(
+                        "",
+                        disks::row_head(
+                            view,
+                            HEADER_HEIGHT + ROW_HEIGHT * row + (CELL.height + CELL.band()) / 2,
+                            true,
+                        ),
+                    );
+                }
+            })
+            .await;
         let offsets: Vec<f64> =
             self.recording.frames.iter().map(|frame| -scroll_offset(&window_of(frame))).collect();
         let shifted = if offsets.iter().any(|x| *x < 0.0) {
@@ -334,24 +364,27 @@ impl SvgWriter<'_> {
         };
         let short_forms = ShortForms::default();
         let short_form = |payload: &Payload| short_forms.get(payload);
-        let cells = self.layer(|frame, show| {
-            let visible = window_of(frame);
-            // The whole layer is shifted by the scroll offset.
-            let unshifted = Window { cut: visible.cut - scroll_offset(&visible), ..visible };
-            for heading in indexes::headings(&unshifted, last_index(&frame.logs), CELL) {
-                show("log-indexes", heading.to_string());
-            }
-            let keys = cell::KeyForms::of(&frame.logs, &visible, CELL, &short_form);
-            for index in (visible.first..visible.first + visible.columns).map(Index) {
-                let x = (index.0 as f64 - 1.0) * COLUMN;
-                let rows = (0..).map(|row| HEADER_HEIGHT + ROW_HEIGHT * row).zip(&frame.logs);
-                log_column(index, index.0 == visible.first, x, CELL, (&keys, &short_form), rows, show);
-            }
-            let grid = grid(Window { first: 1, cut: 0.0, ..visible }, f64::INFINITY, ROW_HEIGHT, CELL);
-            for outline in frame.lost_writes.iter().filter_map(|write| write.outline(&grid, &frame.logs)) {
-                show("", outline.to_string());
-            }
-        });
+        let cells = self
+            .layer(|frame, show| {
+                let visible = window_of(frame);
+                // The whole layer is shifted by the scroll offset.
+                let unshifted = Window { cut: visible.cut - scroll_offset(&visible), ..visible };
+                for heading in indexes::headings(&unshifted, last_index(&frame.logs), CELL) {
+                    show("log-indexes", heading.to_string());
+                }
+                let keys = cell::KeyForms::of(&frame.logs, &visible, CELL, &short_form);
+                for index in (visible.first..visible.first + visible.columns).map(Index) {
+                    let x = (index.0 as f64 - 1.0) * COLUMN;
+                    let rows = (0..).map(|row| HEADER_HEIGHT + ROW_HEIGHT * row).zip(&frame.logs);
+                    log_column(index, index.0 == visible.first, x, CELL, (&keys, &short_form), rows, show);
+                }
+                let grid = grid(Window { first: 1, cut: 0.0, ..visible }, f64::INFINITY, ROW_HEIGHT, CELL);
+                for outline in frame.lost_writes.iter().filter_map(|write| write.outline(&grid, &frame.logs))
+                {
+                    show("", outline.to_string());
+                }
+            })
+            .await;
         let _ = write!(
             svg,
             "<svg x=\"{NAMES_WIDTH}\" width=\"{width}\" height=\"{height}\"><g{shifted}>{cells}</g></svg>"

@@ -42,6 +42,19 @@ fn ten_second_clip_is_small_and_self_contained() {
 }
 
 #[test]
+fn progress_rises_steadily_to_its_end() {
+    let end = script::run(&Script::parse(BUSY_SCRIPT).expect("a script")).expect("the script runs");
+    let clip = Clip { from: Micros::ZERO, to: Micros(200_000), speed: Speed::START, title: None };
+    let (start, mut shares) = (World::new(end.setup().clone()).expect("a world"), Vec::new());
+    let mut pause = async |done: usize, total: usize| shares.push(1_000 * done / total);
+    block_on(picture_in_pieces(start, end.record(), &clip, &mut pause)).expect("a picture");
+    assert!(shares.is_sorted());
+    shares.dedup();
+    assert_eq!((shares[0], shares.last()), (0, Some(&999)));
+    assert!(shares.windows(2).all(|pair| pair[1] - pair[0] <= 2), "{shares:?}");
+}
+
+#[test]
 fn commands_and_title_are_escaped() {
     let svg = render(BUSY_SCRIPT, 0, 200_000).svg;
     assert!(!svg.contains("<b>"));
