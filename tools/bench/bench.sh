@@ -5,9 +5,9 @@
 bench() {
   local part=${1:-all}
   case $part in
-    all) bench_page && bench_core && bench_handle && bench_service && bench_sim && bench_history && bench_scripts && bench_lab ;;
+    all) bench_page && bench_features && bench_core && bench_handle && bench_service && bench_sim && bench_history && bench_scripts && bench_lab ;;
     page) bench_page "${@:2}" ;;
-    core | handle | service | sim | history | scripts | lab | doc)
+    features | core | handle | service | sim | history | scripts | lab | doc)
       shift
       case " $* " in
         *' --help '*) help ;;
@@ -15,7 +15,7 @@ bench() {
       esac
       ;;
     -*) bench_page "$@" ;;
-    *) give_up "./dev bench measures \`page\`, \`core\`, \`handle\`, \`service\`, \`sim\`, \`history\`, \`scripts\` or \`lab\`, or writes \`doc\`, not \`$part\`." ;;
+    *) give_up "./dev bench measures \`page\`, \`features\`, \`core\`, \`handle\`, \`service\`, \`sim\`, \`history\`, \`scripts\` or \`lab\`, or writes \`doc\`, not \`$part\`." ;;
   esac
 }
 
@@ -31,6 +31,22 @@ bench_page() {
       ;;
   esac
   node tools/bench/bench.mjs "$@"
+}
+
+# bench_features [OPTION...]: builds the site and the CLI, unless --cli or --site names what to measure.
+bench_features() {
+  need_node_modules && need_chromium
+  case " $* " in
+    *' --cli'* | *' --site'*) ;;
+    *)
+      build_page
+      # `scorm` needs the site inside the CLI.
+      build_cli --features serve
+      set -- --cli "$(target_folder)/release/raftglass" --site dist "$@"
+      ;;
+  esac
+  say "Measuring the features: at most 5 minutes."
+  node tools/bench/bench-features.mjs "$@"
 }
 
 # bench_core [ROUNDS]
@@ -149,8 +165,13 @@ bench_lab() {
 build_command() {
   need_rust && need_node
   has python3 || give_up "Python is missing: the lab's tests are measured with a Raft in Python, too."
+  build_cli
+}
+
+# build_cli [CARGO_OPTION...]
+build_cli() {
   say "Building the CLI: about 2 minutes the first time."
-  cargo build --quiet --release --locked --bin raftglass || give_up "The CLI could not be built; cargo's message is above."
+  cargo build --quiet --release --locked --bin raftglass "$@" || give_up "The CLI could not be built; cargo's message is above."
 }
 
 measure_lab() {
