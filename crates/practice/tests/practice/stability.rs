@@ -12,7 +12,7 @@ fn digest(question: &Question) -> u64 {
     // These two fields were those of `MessageName`, and are now those of its `Pattern`.
     let unset = ", term: None, prev: None";
     let text = text.replace(unset, "").replace(" }, nth: ", &format!(" }}{unset}, nth: "));
-    xxh64(text.as_bytes(), 0)
+    xxh64(text.replace(", is_bare: false", "").as_bytes(), 0)
 }
 
 fn digest_line(kind: Kind, level: Level, seed: u64) -> String {
