@@ -282,6 +282,8 @@ impl PanelTools {
         self.embedding.open(run, learning.script_source(), dialog == Some(Dialog::Embed));
         self.picture.open(run, timeline, dialog == Some(Dialog::Picture));
         self.palette.open(run, dialog == Some(Dialog::Palette), task.is_some());
-        self.storyboard = task.filter(|_| dialog == Some(Dialog::Storyboard)).map(StoryboardDialog::new);
+        self.storyboard = task
+            .filter(|_| dialog == Some(Dialog::Storyboard))
+            .map(|task| StoryboardDialog::new(task, run.on));
     }
 }

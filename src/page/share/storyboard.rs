@@ -2,6 +2,7 @@
 
 use crate::page::common::dom::generated_file::{Content, File};
 use crate::page::common::dom::url;
+use crate::page::common::job::{Job, Progress};
 use crate::page::common::message::Msg;
 use crate::page::common::message::tools::StoryboardMsg;
 use crate::page::common::widgets::buttons::Button;
@@ -9,12 +10,13 @@ use crate::page::common::widgets::dialog::dialog_header;
 use crate::page::common::widgets::download;
 use crate::page::common::widgets::memoized_component::on_event;
 use crate::page::learn::dropped_lesson::MAX_CHECKED_EVENTS;
+use crate::page::timeline::emit_deferred;
 use gloo_events::EventListener;
 use js_sys::{Array, Function, Reflect};
 use raftglass_text::share::storyboard as text;
 use raftglass_view::learn::learning::{Learning, TaskScript};
 use raftglass_view::learn::visit::dropped_file;
-use raftglass_view::share::storyboard::{Form, STYLE, Storyboard, storyboard};
+use raftglass_view::share::storyboard::{Form, STYLE, Storyboard, storyboard_in_pieces};
 use wasm_bindgen::JsCast as _;
 use web_sys::{HtmlIFrameElement, HtmlInputElement, Window};
 use yew::{AttrValue, Callback, Event, Html, NodeRef, TargetCast as _, html};
@@ -23,11 +25,18 @@ use yew::{AttrValue, Callback, Event, Html, NodeRef, TargetCast as _, html};
 pub struct StoryboardDialog {
     task: TaskScript,
     form: Form,
-    /// The storyboard and the document of its preview, or the reason why there is none.
-    preview: Result<(Storyboard, AttrValue), String>,
+    preview: Preview,
     frame: NodeRef,
     /// Closes the dialog on Escape, which the browser does not do while the preview has the focus.
     _escape_listener: Option<EventListener>,
+}
+
+enum Preview {
+    Drawing(Job<Preview>),
+    /// The storyboard, and the document of its frame.
+    Ready(Storyboard, AttrValue),
+    /// The reason why there is no storyboard.
+    Failed(String),
 }
 
 /// Returns the script of which a storyboard is offered. A figure and a page for students offer none, because it has
@@ -36,25 +45,49 @@ pub fn offered_script(learning: &Learning) -> Option<TaskScript> {
     learning.task_script().filter(|_| !url::options().embed && url::shows_exits() && !url::is_handed_out())
 }
 
-fn render(task: &TaskScript, form: Form) -> Result<(Storyboard, AttrValue), String> {
-    let title = task.title.as_deref().unwrap_or(text::STORYBOARD.as_str());
-    let storyboard = storyboard(&task.script, title, form, MAX_CHECKED_EVENTS)?;
-    let document = storyboard.unstyled_document().into();
-    Ok((storyboard, document))
+impl Preview {
+    /// Begins to draw a storyboard.
+    fn new(task: &TaskScript, form: Form, on: &Callback<Msg>) -> Preview {
+        let script = task.script.clone();
+        let title = task.title.clone().unwrap_or_else(|| text::STORYBOARD.to_string());
+        let mut preview = Preview::Drawing(Job::new(async move |progress: Progress| {
+            let mut pause = async |done, total| progress.pause(done, total).await;
+            match storyboard_in_pieces(&script, &title, form, MAX_CHECKED_EVENTS, &mut pause).await {
+                Ok(storyboard) => {
+                    let document = storyboard.unstyled_document().into();
+                    Preview::Ready(storyboard, document)
+                }
+                Err(message) => Preview::Failed(message),
+            }
+        }));
+        preview.run_slice(on);
+        preview
+    }
+
+    fn run_slice(&mut self, on: &Callback<Msg>) {
+        let Preview::Drawing(job) = self else { return };
+        match job.run_slice() {
+            Some(finished) => *self = finished,
+            None => emit_deferred(on, StoryboardMsg::Continue),
+        }
+    }
 }
 
 impl StoryboardDialog {
     /// Creates the dialog. Only the author, who has dropped the file, sees the key without asking for it.
-    pub fn new(task: TaskScript) -> StoryboardDialog {
+    pub fn new(task: TaskScript, on: &Callback<Msg>) -> StoryboardDialog {
         let form = if dropped_file(&url::options()).is_some() { Form::WithKey } else { Form::Handout };
-        let preview = render(&task, form);
+        let preview = Preview::new(&task, form, on);
         StoryboardDialog { task, form, preview, frame: NodeRef::default(), _escape_listener: None }
     }
 
     pub fn handle_message(&mut self, msg: &StoryboardMsg, on: &Callback<Msg>) {
         let window = self.frame.cast::<HtmlIFrameElement>().and_then(|frame| frame.content_window());
         match (msg, &self.preview, window) {
-            (StoryboardMsg::Form(form), ..) => (self.form, self.preview) = (*form, render(&self.task, *form)),
+            (StoryboardMsg::Form(form), ..) => {
+                (self.form, self.preview) = (*form, Preview::new(&self.task, *form, on))
+            }
+            (StoryboardMsg::Continue, ..) => self.preview.run_slice(on),
             (StoryboardMsg::Loaded, _, Some(window)) => {
                 adopt_style(&window);
                 let on = on.clone();
@@ -67,7 +100,7 @@ impl StoryboardDialog {
             }
             // A browser that refuses to print still saves the file.
             (StoryboardMsg::Print, _, Some(window)) => drop(window.print()),
-            (StoryboardMsg::Save, Ok((storyboard, _)), _) => {
+            (StoryboardMsg::Save, Preview::Ready(storyboard, _), _) => {
                 let name = self.form.file_name(self.task.name.as_deref().unwrap_or("lesson"));
                 let content = Content::Text(storyboard.document().into(), "text/html");
                 download::save(File { name, content }, on);
@@ -81,28 +114,33 @@ impl StoryboardDialog {
             let has_key = event.target_dyn_into::<HtmlInputElement>()?.checked();
             Some(StoryboardMsg::Form(if has_key { Form::WithKey } else { Form::Handout }))
         });
+        let button = |label, msg: StoryboardMsg| {
+            Button { enabled: matches!(self.preview, Preview::Ready(..)), ..Button::new(label, msg.into()) }
+                .view(on)
+        };
         html! {
             <div class="share storyboard">
                 { dialog_header(text::STORYBOARD, on) }
+                if !matches!(self.preview, Preview::Failed(_)) {
+                    <div class="storyboard-options">
+                        <label class="check">
+                            <input type="checkbox" checked={self.form == Form::WithKey} {onchange} />{ text::WITH_KEY }
+                        </label>
+                        { button(text::PRINT, StoryboardMsg::Print) }
+                        { button(raftglass_text::SAVE_FILE, StoryboardMsg::Save) }
+                    </div>
+                }
                 { match &self.preview {
-                    Ok((_, document)) => html! {
-                        <>
-                            <div class="storyboard-options">
-                                <label class="check">
-                                    <input type="checkbox" checked={self.form == Form::WithKey} {onchange} />{ text::WITH_KEY }
-                                </label>
-                                { Button::new(text::PRINT, StoryboardMsg::Print.into()).view(on) }
-                                { Button::new(raftglass_text::SAVE_FILE, StoryboardMsg::Save.into()).view(on) }
-                            </div>
-                            // Each form gets a new frame, because navigating one would add to the tab's history.
-                            <>{ for [html! {
-                                <iframe key={self.form as u8} ref={&self.frame} title={text::STORYBOARD} srcdoc={document}
-                                    sandbox="allow-same-origin allow-modals"
-                                    onload={on.reform(|_| StoryboardMsg::Loaded.into())} />
-                            }] }</>
-                        </>
+                    Preview::Drawing(job) => html! { <div>{ job.view(text::DRAWING) }</div> },
+                    // Each form gets a new frame, because navigating one would add to the tab's history.
+                    Preview::Ready(_, document) => html! {
+                        <>{ for [html! {
+                            <iframe key={self.form as u8} ref={&self.frame} title={text::STORYBOARD} srcdoc={document}
+                                sandbox="allow-same-origin allow-modals"
+                                onload={on.reform(|_| StoryboardMsg::Loaded.into())} />
+                        }] }</>
                     },
-                    Err(message) => html! { <p role="alert">{ message }</p> },
+                    Preview::Failed(message) => html! { <p role="alert">{ message }</p> },
                 } }
             </div>
         }

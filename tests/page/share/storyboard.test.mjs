@@ -148,3 +148,21 @@ test("a student is not led to the key", async (t) => {
     assert.equal(await page.getByRole("option", { name: /^Storyboard/ }).count(), Number(isOffered), query);
   }
 });
+
+test("a long storyboard shows its progress, and cannot be saved meanwhile", async (t) => {
+  const { page } = await openCluster(t, { query: QUERY });
+  const steps = Array.from({ length: 60 }, (_, step) => `> Step ${step}.\npropose S1 "set x ${step}"\nwait 50ms\n`);
+  await dropFile(page, `raftglass\nelect S1\n${steps.join("")}`);
+  await says(page, "Step 0.");
+  await button(page, "Share").click();
+  // Slices are separated by timers, so the dialog appears before the second one.
+  const during = await button(page, "Storyboard").evaluate((opener) => new Promise((resolve) => {
+    new MutationObserver(() => {
+      const dialog = document.querySelector("dialog .storyboard");
+      if (dialog) resolve([dialog.querySelector("[role=status]")?.textContent, dialog.querySelectorAll("button:disabled").length]);
+    }).observe(document.body, { childList: true, subtree: true });
+    opener.click();
+  }));
+  assert.deepEqual(during, ["Drawing the steps…", 2]);
+  assert.equal((await saved(page))[1].split("<section>").length - 1, 60);
+});

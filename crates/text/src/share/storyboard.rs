@@ -9,6 +9,7 @@ pub const ABOUT: Label = label!("The storyboard shows all steps, with the answer
 /// Search terms for the palette.
 pub const SYNONYMS: Label = label!("handout print answer key");
 pub const WITH_KEY: Label = label!("With the answer key");
+pub const DRAWING: Label = label!("Drawing the steps…");
 pub const PRINT: Label = label!("Print");
 pub const CORRECT: Label = label!("correct");
 pub const HINTS: Label = label!("Hints");

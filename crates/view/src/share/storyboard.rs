@@ -10,6 +10,7 @@ use crate::common::shape::escaped;
 use raftglass_run::share::has_narration;
 use raftglass_script::script::{Challenge, Line, Review, Script};
 use raftglass_text::{self as text, share::storyboard as labels};
+use raftglass_trace::{Pause, block_on};
 
 /// The style sheet of the document.
 pub const STYLE: &str = include_str!("storyboard/storyboard.css");
@@ -78,6 +79,20 @@ pub fn is_lesson_or_challenge(script: &Script) -> bool {
 /// # Errors
 /// Returns a message for the user if the script has no steps, or more than [`MAX_STEPS`].
 pub fn storyboard(script: &Script, title: &str, form: Form, max_events: u64) -> Result<Storyboard, String> {
+    block_on(storyboard_in_pieces(script, title, form, max_events, &mut async |_, _| {}))
+}
+
+/// Like [`storyboard`], but awaits `pause` before each step of a lesson. The progress counts the script's lines.
+///
+/// # Errors
+/// Returns the same errors as [`storyboard`].
+pub async fn storyboard_in_pieces(
+    script: &Script,
+    title: &str,
+    form: Form,
+    max_events: u64,
+    pause: &mut impl Pause,
+) -> Result<Storyboard, String> {
     if !is_lesson_or_challenge(script) {
         return Err(labels::NO_STEPS.to_string());
     }
@@ -93,7 +108,8 @@ pub fn storyboard(script: &Script, title: &str, form: Form, max_events: u64) -> 
             let end = review.failure.as_ref().filter(|failure| {
                 matches!(failure.why, raftglass_script::script::WhyFailed::TooManyEvents(_))
             });
-            let steps = steps::of(script, end.map_or(usize::MAX, |failure| failure.line - 1))
+            let steps = steps::of(script, end.map_or(usize::MAX, |failure| failure.line - 1), pause)
+                .await
                 .ok_or_else(|| labels::too_many_steps(MAX_STEPS))?;
             steps.iter().map(|step| markup::step(step, script, &review, form)).collect()
         }

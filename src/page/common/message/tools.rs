@@ -71,6 +71,8 @@ pub enum GradesMsg {
 #[derive(Debug)]
 pub enum StoryboardMsg {
     Form(Form),
+    /// Continues drawing the steps for one time slice.
+    Continue,
     /// The preview's frame has loaded its document.
     Loaded,
     Print,

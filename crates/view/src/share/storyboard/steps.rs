@@ -5,6 +5,7 @@ use crate::learn::scene::Scene;
 use crate::share::picture::still_of_scene;
 use crate::stage::board::Plan;
 use raftglass_script::script::{Line, PlayerState, Script, ScriptPlayer};
+use raftglass_trace::Pause;
 use std::ops::Range;
 
 /// A picture with the texts that the reader sees beside it.
@@ -26,7 +27,7 @@ pub fn count_without_prompts(script: &Script) -> usize {
 
 /// Returns the steps up to the script's end, its first failure or the line with index `end`. Returns `None` if there are
 /// more than [`MAX_STEPS`].
-pub fn of(script: &Script, end: usize) -> Option<Vec<Step>> {
+pub async fn of(script: &Script, end: usize, pause: &mut impl Pause) -> Option<Vec<Step>> {
     let mut steps: Vec<Step> = Vec::new();
     let Ok(mut world) = script.world() else { return Some(steps) };
     let plan = Plan::of(&script.lines);
@@ -51,6 +52,7 @@ pub fn of(script: &Script, end: usize) -> Option<Vec<Step>> {
         if steps.len() == MAX_STEPS {
             return None;
         }
+        pause(lines.start, script.lines.len()).await;
         let text = prompt.clone().unwrap_or_else(|| text(script, lines.clone()));
         let scene = Scene::at(&script.lines, lines.start, &text, &world);
         steps.push(Step { number, lines, prompt, svg: still_of_scene(&world, &scene, plan).svg });
