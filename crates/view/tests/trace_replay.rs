@@ -8,7 +8,8 @@ use raftglass_view::traces::{Divergence, ReplayScript};
 fn replay_script(text: &str) -> ReplayScript {
     let trace = Trace::read(text.as_bytes()).expect("a trace");
     let test = &trace.tests[0];
-    let replay = ReplayScript::new(&trace, test, &test.judge()).expect("a script");
+    let replay = raftglass_trace::block_on(ReplayScript::new(&trace, test, &test.judge(), &mut async || ()))
+        .expect("a script");
     let script =
         Script::parse(&replay.script).unwrap_or_else(|errors| panic!("{}: {errors:?}", replay.script));
     run(&script).unwrap_or_else(|failure| panic!("{}: {failure:?}", replay.script));

@@ -22,7 +22,7 @@ use raftglass_text::{self as text, Numbering, traces};
 use raftglass_trace::{Judgement, Note, Trace};
 use raftglass_view::stage::geometry::TIMER_GAP;
 use raftglass_view::stage::lines_between_servers::px;
-use raftglass_view::traces::{Frame, Position};
+use raftglass_view::traces::{Frame, Playback, Position};
 use run::{Run, layout_ring};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -45,6 +45,9 @@ pub struct Props {
     /// The index of the test in `trace`.
     pub test: usize,
     pub judgement: Rc<Judgement>,
+    /// The test's animation. Without it, the player computes that of a program.
+    #[prop_or_default]
+    pub playback: Option<Rc<Playback>>,
     /// A trace whose server names are shown instead of those of `trace`.
     #[prop_or_default]
     pub names: Option<Rc<Trace>>,

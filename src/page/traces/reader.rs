@@ -51,40 +51,48 @@ fn read(
 ) -> Pin<Box<dyn Future<Output = ParsedFile>>> {
     Box::pin(async move {
         let done = Cell::new(0);
-        let mut work = pin!(parse_and_judge(&bytes, &done));
+        let mut work = pin!(create_viewer(&bytes, name, &done));
         let read = poll_fn(|context| {
             if !on_progress(done.get() as u64, PROGRESS_MAX as u64) {
                 return Poll::Ready(None);
             }
             work.as_mut().poll(context).map(Some)
         });
-        match read.await {
-            None => ParsedFile::Cancelled,
-            Some(Ok((File::Trace(trace), judgements))) => {
-                ParsedFile::Trace(Box::new(TraceView::new(name, trace, judgements)))
-            }
-            Some(Ok((File::Notes(notes), _))) => {
-                ParsedFile::Notes(notes.clone(), Box::new(NotesView::new(name, notes)))
-            }
-            Some(Err(Unreadable::NoTrace)) if is_foreign(&bytes) => ParsedFile::UnknownFormat,
-            Some(Err(Unreadable::NoTrace | Unreadable::NotText)) => ParsedFile::NotATrace,
-            Some(Err(Unreadable::Line(_))) if resembles_script(&bytes) => ParsedFile::NotATrace,
-            Some(Err(error @ Unreadable::Line(_))) => ParsedFile::Unreadable(not_read(error)),
-            Some(Err(error)) => ParsedFile::Unreadable(oversized_file_error(&name, &bytes, error)),
-        }
+        read.await.unwrap_or(ParsedFile::Cancelled)
     })
+}
+
+async fn create_viewer(bytes: &[u8], name: String, done: &Cell<usize>) -> ParsedFile {
+    match parse_and_judge(bytes, done).await {
+        Ok((File::Trace(trace), judgements)) => {
+            ParsedFile::Trace(Box::new(TraceView::new(name, trace, judgements, &mut yielding()).await))
+        }
+        Ok((File::Notes(notes), _)) => {
+            ParsedFile::Notes(notes.clone(), Box::new(NotesView::new(name, notes)))
+        }
+        Err(Unreadable::NoTrace) if is_foreign(bytes) => ParsedFile::UnknownFormat,
+        Err(Unreadable::NoTrace | Unreadable::NotText) => ParsedFile::NotATrace,
+        Err(Unreadable::Line(_)) if resembles_script(bytes) => ParsedFile::NotATrace,
+        Err(error @ Unreadable::Line(_)) => ParsedFile::Unreadable(not_read(error)),
+        Err(error) => ParsedFile::Unreadable(oversized_file_error(&name, bytes, error)),
+    }
+}
+
+/// Returns a function that yields to the browser once in each [`SLICE_MS`].
+fn yielding() -> impl AsyncFnMut() {
+    let mut last_yield = Date::now();
+    async move || {
+        if Date::now() - last_yield > SLICE_MS {
+            yield_now().await;
+            last_yield = Date::now();
+        }
+    }
 }
 
 /// Parses and checks a file, yielding to the browser within each frame. Writes the progress to `done`, from 0
 /// to `PROGRESS_MAX`. Returns the file and the verdict on each of its tests.
 pub async fn parse_and_judge(bytes: &[u8], done: &Cell<usize>) -> Result<(File, Vec<Judgement>), Unreadable> {
-    let mut last_yield = Date::now();
-    let mut yield_if_due = async || {
-        if Date::now() - last_yield > SLICE_MS {
-            yield_now().await;
-            last_yield = Date::now();
-        }
-    };
+    let mut yield_if_due = yielding();
     let mut reading = async |line: usize, lines: usize| {
         done.set(PROGRESS_MAX / 2 * line / lines.max(1));
         yield_if_due().await;

@@ -16,8 +16,9 @@ use crate::page::common::widgets::dialog::on_close;
 use crate::page::common::widgets::memoized_component::{on_click, on_event};
 use event_view::EventView;
 use raftglass_text::{Label, Numbering, traces as text};
-use raftglass_trace::{Judgement, Note, Notes, Source, Test, TestOutcome, Trace};
-use raftglass_view::traces::{ReplayScript, first_renamed, names_on_page};
+use raftglass_trace::{Judgement, Note, Notes, Source, Test, TestOutcome, Trace, block_on};
+use raftglass_view::traces::{Playback, ReplayScript, first_renamed, names_on_page};
+use std::mem;
 use std::rc::Rc;
 use web_sys::window;
 use yew::{AttrValue, Callback, Html, KeyboardEvent, html};
@@ -39,6 +40,8 @@ pub struct TraceView {
     page_names: Rc<Trace>,
     /// The script that replays the selected test on the page's own cluster, if there is one.
     replay: Option<ReplayScript>,
+    /// The animation of the selected test.
+    playback: Option<Rc<Playback>>,
     /// The lab tester's annotations, each list with the index of its test.
     notes: Vec<(usize, Vec<Note>)>,
 }
@@ -137,7 +140,7 @@ impl TraceViewer for TraceView {
             let renaming = &self.page_names;
             let moment = html! {
                 <>
-                    { self.event_view.view_player((&self.trace, self.test), renaming, judgement, on) }
+                    { self.event_view.view_player((&self.trace, self.test), renaming, judgement, self.playback.clone(), on) }
                     { self.event_view.view_events(renaming, test, judgement, on) }
                 </>
             };
@@ -170,8 +173,14 @@ impl TraceViewer for TraceView {
 }
 
 impl TraceView {
-    /// Creates a viewer with the first test of the worst outcome selected.
-    pub fn new(file: String, trace: Trace, judgements: Vec<Judgement>) -> TraceView {
+    /// Creates a viewer with the first test of the worst outcome selected. Awaits `pause` after each short piece of
+    /// the work.
+    pub async fn new(
+        file: String,
+        trace: Trace,
+        judgements: Vec<Judgement>,
+        pause: &mut impl AsyncFnMut(),
+    ) -> TraceView {
         let outcomes: Vec<TestOutcome> =
             trace.tests.iter().zip(&judgements).map(|(test, judgement)| test.outcome(judgement)).collect();
         let test = (0..outcomes.len()).min_by_key(|test| outcomes[*test]).unwrap_or(0);
@@ -187,10 +196,20 @@ impl TraceView {
             quiz_started: false,
             page_names: Default::default(),
             replay: None,
+            playback: None,
             notes: Vec::new(),
         };
+        view.replay_test(pause).await;
         view.select_test(test);
         view
+    }
+
+    /// Computes the animation and the replay script of the selected test.
+    async fn replay_test(&mut self, pause: &mut impl AsyncFnMut()) {
+        if let Some((test, judgement)) = self.trace.tests.get(self.test).zip(self.judgements.get(self.test)) {
+            self.playback = Some(Rc::new(Playback::in_pieces(test, judgement, pause).await));
+            self.replay = side_by_side::replay_script(&self.trace, test, judgement, pause).await;
+        }
     }
 
     fn event_count(&self) -> usize {
@@ -204,13 +223,14 @@ impl TraceView {
 
     /// Selects the test with this index. The player then selects the event at which it opens.
     fn select_test(&mut self, test: usize) {
-        self.test = test;
+        if mem::replace(&mut self.test, test) != test {
+            block_on(self.replay_test(&mut async || ()));
+        }
         if let Some((test, judgement)) = self.trace.tests.get(test).zip(self.judgements.get(test)) {
             let notes = self.notes.iter().filter(|(test_index, _)| *test_index == self.test);
             let notes = notes.flat_map(|(_, notes)| notes.iter().cloned()).collect();
             self.event_view = EventView::new(test, judgement, notes);
             self.page_names = Rc::new(names_on_page(&self.trace, test));
-            self.replay = side_by_side::replay_script(&self.trace, test, judgement);
         }
     }
 
@@ -276,7 +296,7 @@ impl TraceView {
                         </h3>
                         { finding::verdict(&self.trace, test, judgement) }
                     </div>
-                    { self.event_view.view_player((&self.trace, self.test), &self.trace, judgement, on) }
+                    { self.event_view.view_player((&self.trace, self.test), &self.trace, judgement, self.playback.clone(), on) }
                     { self.view_explanation(test, judgement, on) }
                     { self.event_view.view_events(&self.trace, test, judgement, on) }
                 </div>

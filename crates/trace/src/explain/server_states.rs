@@ -2,6 +2,7 @@
 
 use crate::check::replies::ReplyChecker;
 use crate::check::replies::server_timeline::{ServerEvent, server_events};
+use crate::cooperative_yield::block_on;
 use crate::facts::Facts;
 use crate::model::{Call, Condition, Event, Request, ServerState, Test, last_entry_id};
 use raftglass_raft::{Body, EntryId, Index, Message, ServerId, ServerSet, Term};
@@ -47,19 +48,29 @@ impl Test {
     /// just before its handler ends. Indexes out of range are skipped.
     #[must_use]
     pub fn states_before(&self, events: impl IntoIterator<Item = usize>) -> Vec<Vec<ServerState>> {
-        self.states(events.into_iter().filter_map(|event| self.events.get(event)).map(cut_before))
+        let cuts = events.into_iter().filter_map(|event| self.events.get(event)).map(cut_before);
+        block_on(self.states(cuts, &mut async || ()))
     }
 
     /// Returns the states of all servers at each of `times`, in microseconds, before any event at exactly
     /// that time.
     #[must_use]
     pub fn states_at(&self, times: &[u64]) -> Vec<Vec<ServerState>> {
-        self.states(times.iter().map(|time| (*time, ServerEvent::Crash)))
+        block_on(self.states_at_in_pieces(times, &mut async || ()))
+    }
+
+    /// Like [`Test::states_at`], but awaits `pause` before each event of each server.
+    pub async fn states_at_in_pieces(
+        &self,
+        times: &[u64],
+        pause: &mut impl AsyncFnMut(),
+    ) -> Vec<Vec<ServerState>> {
+        self.states(times.iter().map(|time| (*time, ServerEvent::Crash)), pause).await
     }
 
     /// Replays each server once, and calls `visit` with its initial state and then with its state after each
-    /// of its events, in time order.
-    pub fn visit_states(&self, visit: &mut dyn FnMut(StateChange)) {
+    /// of its events, in time order. Awaits `pause` before each event.
+    pub async fn visit_states(&self, visit: &mut dyn FnMut(StateChange), pause: &mut impl AsyncFnMut()) {
         let facts = Facts::of(self);
         for server in facts.members.iter() {
             let mut replay = ServerReplay::new(&facts, server);
@@ -67,6 +78,7 @@ impl Test {
             loop {
                 visit(StateChange { time, cause, state: replay.state(&|_| [server].into_iter().collect()) });
                 let Some((next_time, event)) = replay.next_event() else { break };
+                pause().await;
                 replay.advance();
                 time = next_time;
                 cause = match event {
@@ -81,7 +93,11 @@ impl Test {
 
     /// Replays each server once, and returns the states of all servers just before each cut (a time in
     /// microseconds, with an event that breaks ties), in the order of `cuts`.
-    fn states(&self, cuts: impl Iterator<Item = (u64, ServerEvent)>) -> Vec<Vec<ServerState>> {
+    async fn states(
+        &self,
+        cuts: impl Iterator<Item = (u64, ServerEvent)>,
+        pause: &mut impl AsyncFnMut(),
+    ) -> Vec<Vec<ServerState>> {
         let facts = Facts::of(self);
         let mut cuts: Vec<((u64, ServerEvent), usize)> = cuts.zip(0..).collect();
         cuts.sort_unstable();
@@ -96,6 +112,7 @@ impl Test {
             let mut replay = ServerReplay::new(&facts, server);
             for (cut, position) in &cuts {
                 while replay.next_event().is_some_and(|event| event < *cut) {
+                    pause().await;
                     replay.advance();
                 }
                 if let Some(states) = states.get_mut(*position) {

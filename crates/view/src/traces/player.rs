@@ -25,9 +25,10 @@ pub use servers::{Logs, RoleChange};
 use super::event_conversion::time_range;
 use super::event_view::is_listed;
 use cues::{Cue, CueKind, Flight};
+use inferred::InferredStates;
 use raftglass_raft::ServerId;
 use raftglass_sim::MessageId;
-use raftglass_trace::{FaultPlace, Judgement, Test};
+use raftglass_trace::{FaultPlace, Judgement, Test, block_on};
 use servers::Histories;
 use trigger::Trigger;
 
@@ -63,7 +64,13 @@ pub struct Playback {
 impl Playback {
     #[must_use]
     pub fn new(test: &Test, judgement: &Judgement) -> Playback {
+        block_on(Playback::in_pieces(test, judgement, &mut async || ()))
+    }
+
+    /// Like [`Playback::new`], but awaits `pause` after each short piece of the work.
+    pub async fn in_pieces(test: &Test, judgement: &Judgement, pause: &mut impl AsyncFnMut()) -> Playback {
         let members: Vec<ServerId> = test.members().iter().collect();
+        let inferred = InferredStates::new(test, &members, pause).await;
         let (start, end) = time_range(test);
         let (mut cues, flights) = cues::collect(test, &members, end, judgement.first);
         pacing::place(test, start, &mut cues, &flights);
@@ -87,7 +94,7 @@ impl Playback {
         });
         Playback {
             flights_gone: flights_gone.collect(),
-            histories: Histories::new(test, &members, &mut cues, &flights),
+            histories: Histories::new(test, &members, inferred, &mut cues, &flights),
             prints: (0..test.steps.len()).filter(|step| !test.steps[*step].printed.is_empty()).collect(),
             first_wrong: judgement.first,
             mistake: judgement

@@ -54,9 +54,13 @@ impl ReplayScript {
     }
 
     /// Replays a test and builds its script. Returns `None` if the test cannot be replayed, for example
-    /// because it has too many servers.
-    #[must_use]
-    pub fn new(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<ReplayScript> {
+    /// because it has too many servers. Awaits `pause` after each short piece of the work.
+    pub async fn new(
+        trace: &Trace,
+        test: &Test,
+        judgement: &Judgement,
+        pause: &mut impl AsyncFnMut(),
+    ) -> Option<ReplayScript> {
         let members = members(trace, test);
         let mut replay = Replay::new(trace, test, &members)?;
         let names = &names_on_page(trace, test);
@@ -65,7 +69,7 @@ impl ReplayScript {
         let end = first_fault
             .map_or(replay.end, |(time, _)| time)
             .min(replay.start_time.saturating_add(MAX_DURATION));
-        if let Some((until, difference)) = replay.compare_until(test, end) {
+        if let Some((until, difference)) = replay.compare_until(test, end, pause).await {
             replay.end_with_note(until, &names.rename(&difference));
             return Some(ReplayScript { script: replay.script, until, divergence: Divergence::Chance });
         }
@@ -210,13 +214,20 @@ impl<'a> Replay<'a> {
     /// Replays until the trace time `end` in microseconds, comparing the runs. At the first lasting
     /// difference, truncates the script to where the difference began, and returns that time and a
     /// description.
-    fn compare_until(&mut self, test: &Test, end: u64) -> Option<(Micros, String)> {
+    async fn compare_until(
+        &mut self,
+        test: &Test,
+        end: u64,
+        pause: &mut impl AsyncFnMut(),
+    ) -> Option<(Micros, String)> {
         let intervals = end.saturating_sub(self.start_time) / COMPARE_INTERVAL;
         let times: Vec<u64> =
             (1..=intervals).map(|number| self.start_time.saturating_add(number * COMPARE_INTERVAL)).collect();
         let senders = senders(test, self.members, self.start_time, times.len());
         let (mut difference, mut repeats, mut start) = (None, 0, (Micros::ZERO, 0, Micros::ZERO));
-        for ((time, states), senders) in times.iter().zip(test.states_at(&times)).zip(senders) {
+        let states = test.states_at_in_pieces(&times, pause).await;
+        for ((time, states), senders) in times.iter().zip(states).zip(senders) {
+            pause().await;
             self.act_until(*time);
             let at = Micros(time - self.start_time);
             self.world.advance_to(at);

@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 /// The state that belongs to the test that is shown.
 pub struct Run {
-    pub playback: Playback,
+    pub playback: Rc<Playback>,
     pub timeline: Rc<TestTimeline>,
     pub names: Names,
     pub ring: Rc<Ring>,
@@ -32,8 +32,8 @@ pub fn layout_ring(playback: &Playback, (width, height): (f64, f64)) -> Rc<Ring>
 impl Run {
     pub fn new(props: &Props, size: (f64, f64)) -> Option<Run> {
         let test = props.trace.tests.get(props.test)?;
-        let build = if props.is_of_program { Playback::of_program } else { Playback::new };
-        let playback = build(test, &props.judgement);
+        let playback =
+            props.playback.clone().unwrap_or_else(|| Rc::new(Playback::of_program(test, &props.judgement)));
         let notes = props.notes.as_deref().unwrap_or_default().to_vec();
         let naming = props.naming().clone();
         Some(Run {

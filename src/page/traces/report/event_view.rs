@@ -10,7 +10,7 @@ use crate::page::traces::player::RunPlayer;
 use raftglass_raft::ServerId;
 use raftglass_text::{self as text, Numbering, Sentence, traces};
 use raftglass_trace::{Judgement, Note, Test, Trace, Verdict};
-use raftglass_view::traces::{TestTimeline, is_listed, message_fields_in};
+use raftglass_view::traces::{Playback, TestTimeline, is_listed, message_fields_in};
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
 
@@ -74,6 +74,7 @@ impl EventView {
         (trace, test): (&Rc<Trace>, usize),
         naming: &Rc<Trace>,
         judgement: &Rc<Judgement>,
+        playback: Option<Rc<Playback>>,
         on: &Callback<Msg>,
     ) -> Html {
         let Some(event) = trace.tests.get(test).and_then(|test| test.events.get(self.event)) else {
@@ -83,7 +84,7 @@ impl EventView {
         html! {
             <div class="around-servers" aria-live="off">
                 <h3>{ traces::servers_before(event.line) }</h3>
-                <RunPlayer trace={trace.clone()} {test} judgement={judgement.clone()} names={naming.clone()}
+                <RunPlayer trace={trace.clone()} {test} judgement={judgement.clone()} {playback} names={naming.clone()}
                     notes={self.notes.clone()} event={self.is_selected.then_some(self.event)}
                     on_event={on.reform(|(event, playing)| if playing { TraceMsg::PassEvent(event) } else { TraceMsg::SelectEvent(event) }.into())}
                     on_server={on.reform(|server| TraceMsg::Filter(server).into())} />

@@ -20,9 +20,16 @@ const LEAD_TIME: Micros = Micros::from_millis(20);
 
 /// Returns the script that replays a test. Returns `None` if the test is too long or cannot be replayed, or
 /// if the replay diverges through randomness, which reveals nothing about the program.
-pub fn replay_script(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<ReplayScript> {
-    let is_short = test.events.len() <= MAX_EVENTS && ReplayScript::is_possible(test);
-    let replay = is_short.then(|| ReplayScript::new(trace, test, judgement)).flatten()?;
+pub async fn replay_script(
+    trace: &Trace,
+    test: &Test,
+    judgement: &Judgement,
+    pause: &mut impl AsyncFnMut(),
+) -> Option<ReplayScript> {
+    if test.events.len() > MAX_EVENTS || !ReplayScript::is_possible(test) {
+        return None;
+    }
+    let replay = ReplayScript::new(trace, test, judgement, pause).await?;
     (replay.divergence != Divergence::Chance).then_some(replay)
 }
 

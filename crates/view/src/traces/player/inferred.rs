@@ -25,13 +25,14 @@ pub(super) struct InferredStates {
 }
 
 impl InferredStates {
-    pub fn new(test: &Test, members: &[ServerId]) -> InferredStates {
+    pub async fn new(test: &Test, members: &[ServerId], pause: &mut impl AsyncFnMut()) -> InferredStates {
         let mut states = InferredStates { changes: vec![Vec::new(); members.len()], logs: Vec::new() };
-        test.visit_states(&mut |change| {
+        let mut add = |change: StateChange| {
             if let Some(member) = members.iter().position(|member| *member == change.state.server) {
                 states.add(member, change);
             }
-        });
+        };
+        test.visit_states(&mut add, pause).await;
         let sent = sent_no_ops(test);
         states.logs.iter_mut().for_each(|log| mark_unknown_entries(log, &sent));
         states

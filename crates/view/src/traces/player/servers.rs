@@ -52,8 +52,13 @@ pub struct Logs {
 
 impl Histories {
     /// Replays the cues once, and marks those as notable that change a role or a term.
-    pub fn new(test: &Test, members: &[ServerId], cues: &mut [Cue], flights: &[Flight]) -> Histories {
-        let InferredStates { changes, logs } = InferredStates::new(test, members);
+    pub fn new(
+        test: &Test,
+        members: &[ServerId],
+        InferredStates { changes, logs }: InferredStates,
+        cues: &mut [Cue],
+        flights: &[Flight],
+    ) -> Histories {
         let mut rules = Rules::new(test, members);
         let reports_roles = rules.has_terms;
         let mut observed = vec![Observed::new(&rules); members.len()];
