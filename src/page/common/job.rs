@@ -14,6 +14,9 @@ use yew::Html;
 /// Time for which a job works before it yields to the browser, in milliseconds.
 pub const SLICE_MS: f64 = 30.0;
 
+/// The same in a hidden tab, whose timers fire only once a second.
+const HIDDEN_SLICE_MS: f64 = 1_000.0;
+
 /// A computation that its owner continues slice by slice. Dropping it cancels it.
 pub struct Job<T> {
     work: Pin<Box<dyn Future<Output = T>>>,
@@ -42,7 +45,9 @@ impl<T> Job<T> {
 
     /// Works for one slice. Returns the result once it is ready, after which the job must be dropped.
     pub fn run_slice(&mut self) -> Option<T> {
-        let deadline = now_ms() + SLICE_MS;
+        let is_hidden =
+            web_sys::window().and_then(|window| window.document()).is_some_and(|page| page.hidden());
+        let deadline = now_ms() + if is_hidden { HIDDEN_SLICE_MS } else { SLICE_MS };
         while now_ms() < deadline {
             if let Poll::Ready(result) = self.work.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
                 return Some(result);

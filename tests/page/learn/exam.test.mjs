@@ -13,6 +13,7 @@ import { advanceUntil } from "../harness/frames.mjs";
 import { openHost } from "../harness/host.mjs";
 import { raftglass } from "../harness/native.mjs";
 import { openCluster } from "../harness/open.mjs";
+import { soon } from "../harness/soon.mjs";
 import { unzip } from "../harness/zip.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -128,6 +129,7 @@ test("a long exam shows its progress, and is cancelled by its button, a new numb
     await press(page, "Save the exam");
     await page.waitForFunction(() => document.querySelector(".practice-print progress")?.value > 0, null, { polling: 20 });
     assert.equal(await page.evaluate(() => document.activeElement.textContent), "Cancel");
+    await soon(() => progress.evaluate((bar) => bar.getBoundingClientRect().bottom <= bar.closest("dialog").getBoundingClientRect().bottom), true);
     await cancel();
     await rendered(page);
     assert.equal(await progress.count(), 0);

@@ -2,6 +2,7 @@
 
 use crate::page::common::browser;
 use crate::page::common::dom::generated_file::{Content, File};
+use crate::page::common::dom::query::{find, scroll_to};
 use crate::page::common::job::{Job, Progress};
 use crate::page::common::message::Msg;
 use crate::page::common::message::learn::{LearnMsg, PrintMsg};
@@ -14,6 +15,7 @@ use js_sys::Date;
 use raftglass_exam::{Exam, Selection, key, sheet, sheets};
 use raftglass_practice::Seed;
 use raftglass_text::learn::practice_ui as text;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, html};
 
@@ -60,6 +62,11 @@ impl PrintableExam {
             exam.select_in_pieces(&mut async |done, total| progress.pause(done, total).await).await
         }));
         self.run_slice(on);
+        // The form is at the end of the dialog, so the progress appears below its edge.
+        spawn_local(async {
+            browser::yield_now().await;
+            find(".practice-print progress").inspect(scroll_to);
+        });
     }
 
     /// Generates some questions, and schedules the rest. After the last one, downloads the exam.
