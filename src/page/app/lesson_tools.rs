@@ -38,7 +38,7 @@ pub struct LessonTools {
     pub learning: Learning,
     pub learn_dialog: LearnDialog,
     pub board: BoardState,
-    card: CardState,
+    pub card: CardState,
     picture: InertPicture,
     host: Host,
 }

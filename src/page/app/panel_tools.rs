@@ -270,6 +270,7 @@ impl PanelTools {
         self.grades.take_if(|_| dialog != Some(Dialog::Grades));
         if dialog == Some(Dialog::Share) {
             (self.share.title, self.share.can_grade) = (learning.title(), learning.assignment().is_some());
+            self.share.is_exercise = self.lessons.card.keys(learning).hides_cluster();
             self.share.begin(
                 run,
                 &timeline.branch_heads(run.session),

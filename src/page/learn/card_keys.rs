@@ -30,6 +30,12 @@ pub enum CardKeys {
     AllBeforeAnswer,
 }
 
+impl CardKeys {
+    pub fn hides_cluster(self) -> bool {
+        matches!(self, CardKeys::All | CardKeys::AllBeforeAnswer)
+    }
+}
+
 /// Returns the first element that matches `selector`.
 pub fn find(selector: &str) -> Option<HtmlElement> {
     window()?.document()?.query_selector(selector).ok()??.dyn_into().ok()
@@ -49,7 +55,7 @@ pub fn handle_key(command: Command, keys: CardKeys) -> bool {
             true
         }
         Command::Present | Command::Deselect => false,
-        _ => matches!(keys, CardKeys::All | CardKeys::AllBeforeAnswer),
+        _ => keys.hides_cluster(),
     }
 }
 

@@ -38,6 +38,8 @@ pub struct Share {
     pub has_storyboard: bool,
     /// Whether the open task gives result codes.
     pub can_grade: bool,
+    /// Whether the open task hides the cluster.
+    pub is_exercise: bool,
     /// The title of the open task.
     pub title: Option<String>,
     field: NodeRef,
@@ -137,6 +139,14 @@ impl Share {
         }
     }
 
+    /// Returns the query of an exercise. Its link opens the exercise, because its run shows nothing of it.
+    fn exercise_query(&self) -> Option<&str> {
+        match &self.task {
+            Some(PageContent::Query(query)) if self.is_exercise => Some(query),
+            _ => None,
+        }
+    }
+
     /// Runs one slice of the export, then schedules the next or builds the link and the file.
     fn advance_export(&mut self, mut export: Export, on: &Callback<Msg>) {
         self.state = match export.advance(EVENTS_PER_SLICE) {
@@ -150,11 +160,13 @@ impl Share {
             }
             Ok(true) => {
                 let run = export.into_run();
-                let link =
-                    format!("{}#{}", url::page_url(), to_fragment_with(&run, self.script.as_ref())).into();
+                let link = match self.exercise_query() {
+                    Some(query) => format!("{}?{query}", url::page_url()),
+                    None => format!("{}#{}", url::page_url(), to_fragment_with(&run, self.script.as_ref())),
+                };
                 let file = with_script(to_file(&run), self.script.as_ref());
                 let too_large = run.has_too_many_actions() || run.is_too_large(&file);
-                State::Ready(Box::new(Ready { run, link, file: file.into(), too_large }))
+                State::Ready(Box::new(Ready { run, link: link.into(), file: file.into(), too_large }))
             }
             Err(error) => {
                 on.emit(Msg::Notice(error.to_string().into()));

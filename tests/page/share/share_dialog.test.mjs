@@ -8,7 +8,7 @@ import { dropFile } from "../harness/drop.mjs";
 import { openHost } from "../harness/host.mjs";
 import { openCluster } from "../harness/open.mjs";
 import { after } from "../harness/scenes.mjs";
-import { openShare } from "../harness/share.mjs";
+import { linkField, openShare } from "../harness/share.mjs";
 import { soon } from "../harness/soon.mjs";
 import { shows } from "../harness/tasks.mjs";
 
@@ -86,4 +86,14 @@ test("the text that is copied instead of a blocked download opens as the same ru
   await openShare(other.page);
   await pick(other.page, "Open file…", "run.raft", text);
   await soon(async () => (await other.cluster.view())?.digest, digest);
+});
+
+test("the link of an exercise opens that exercise", async (t) => {
+  const { page, url } = await openCluster(t, { query: "?paused" });
+  for (const query of ["practice=elected*3", "rules"]) {
+    await page.goto(url.replace("paused", query));
+    await advanceUntil(page.locator(".lesson-card.exercise"));
+    await openShare(page);
+    assert.equal(await linkField(page).inputValue(), url.replace("paused", query));
+  }
 });

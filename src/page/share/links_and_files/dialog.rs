@@ -55,7 +55,7 @@ pub fn ready(share: &Share, ready: &Ready, on: &Callback<Msg>) -> Html {
     html! {
         <div class="share">
             { dialog_header(text::SHARE_TITLE, on) }
-            if !is_local {
+            if !is_local && share.exercise_query().is_none() {
                 <p>{ text::shares(end) }</p>
             }
             if *too_large {
