@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { settled } from "../harness/activity.mjs";
 import { Cluster } from "../harness/cluster.mjs";
 import { dropFile } from "../harness/drop.mjs";
+import { advanceUntil } from "../harness/frames.mjs";
 import { openHost } from "../harness/host.mjs";
 import { openCluster } from "../harness/open.mjs";
 import { after } from "../harness/scenes.mjs";
@@ -31,7 +32,7 @@ test("every task has Share without Inspect, except in a figure and with hide=exi
   const shown = [];
   for (const query of queries) {
     await page.goto(url.replace("paused", query));
-    await page.locator(".lesson-card, .verbs").first().waitFor();
+    await advanceUntil(page.locator(".lesson-card:visible, .verbs:visible").first());
     await settled(page);
     if (await page.getByRole("button", { name: "Share", exact: true }).isVisible()) shown.push(query);
   }
