@@ -46,7 +46,7 @@ pub struct Header {
 /// Starts loading what the button under the pointer opens.
 fn preload(event: MouseEvent) {
     match target(&event) {
-        Some(target) if is_in(&target, ".learn-button") => lazy::preload(Level::Lessons),
+        Some(target) if is_in(&target, ".learn-button") => lazy::preload(Level::Course),
         Some(target) if is_in(&target, "button") && !Screen::current().is_figure => {
             lazy::preload(Level::Panels)
         }

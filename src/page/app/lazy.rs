@@ -5,7 +5,8 @@
 //! | main program | the open run with its history and safety checks; the views that show an election | at once |
 //! | `stage` | narration, timeline, cards, menus, partitions, presenter mode | after the first paint |
 //! | `lessons` | scripts, the course, the host page's interface | with a script, a task, *Learn* or course progress, and in an iframe |
-//! | `panels` | panels, dialogs, exam questions, links and files | when one is opened, or its button is pointed at |
+//! | `dialogs` | the views of *Learn* and of the branches | when one of them is opened, and with `panels` |
+//! | `panels` | panels, other dialogs, exam questions, links and files | when one is opened, or its button is pointed at |
 //! | `trace` | the parser and viewer for traces of other Rafts | with the first trace |
 //! | `write` | *Write Raft* and the lab's tests | when its page opens |
 //! | one per language | the catalogue of a language other than English | when the language is chosen |
@@ -25,6 +26,7 @@ use crate::page::common::message::open_request::{Fetching, OpenRequest, OpenStep
 use crate::page::common::message::{Dialog, Msg, ScriptProblem};
 use crate::page::common::{opening, preferences};
 use crate::page::embedding::host::{self, handle_calls_while_writing};
+use crate::page::learn::learn_dialog::LearnDialog;
 use crate::page::learn::practice::question_code::QuestionCode;
 use crate::page::learn::{next_task, url_script};
 use crate::page::panels::dock::resize_handle;
@@ -54,10 +56,13 @@ pub enum Level {
     Nothing,
     Stage,
     Lessons,
+    /// The dialog *Learn*.
+    Course,
     Panels,
 }
 
 type AnyTools = Box<dyn Tools>;
+type DrawCourse = fn(&LearnDialog, &Callback<Msg>) -> Html;
 type AddLessons =
     fn(AnyTools, &mut PanelContext, Option<Script>, Option<Rc<ScriptStart>>) -> Option<AnyTools>;
 
@@ -105,6 +110,7 @@ pub struct Loaded {
     pub level: Level,
     pub stage: Option<Stage>,
     pub lessons: Option<Lessons>,
+    pub course: Option<DrawCourse>,
     pub panels: Option<Panels>,
 }
 
@@ -125,6 +131,7 @@ fetched_with!(lessons, fetch_lessons() -> Lessons {
         script_errors,
     }
 });
+fetched_with!(dialogs, fetch_course() -> DrawCourse { LearnDialog::view });
 fetched_with!(panels, fetch_panels() -> Panels {
     Panels {
         extend: panel_tools::extend,
@@ -144,7 +151,7 @@ fetched_with!(write, fetch_tests() -> Pin<Box<dyn Future<Output = ()>>> { Box::p
 
 thread_local! {
     static LOADED: Cell<Loaded> =
-        const { Cell::new(Loaded { level: Level::Nothing, stage: None, lessons: None, panels: None }) };
+        const { Cell::new(Loaded { level: Level::Nothing, stage: None, lessons: None, course: None, panels: None }) };
 }
 
 pub fn loaded() -> Loaded {
@@ -173,6 +180,9 @@ pub fn preload(level: Level) {
     if level >= Level::Lessons {
         spawn_local(async { _ = fetch_lessons().await });
     }
+    if level >= Level::Course {
+        spawn_local(async { _ = fetch_course().await });
+    }
     if level >= Level::Panels {
         spawn_local(async { _ = fetch_panels().await });
     }
@@ -181,18 +191,19 @@ pub fn preload(level: Level) {
 async fn fetch(level: Level) -> Option<Loaded> {
     let sheets: &[&str] = match level {
         Level::Nothing | Level::Stage => &["later.css"],
-        Level::Lessons => &["later.css", "lessons.css"],
+        Level::Lessons | Level::Course => &["later.css", "lessons.css"],
         Level::Panels => &["later.css", "lessons.css", "dialogs.css"],
     };
     style_sheet::fetch(sheets).await?;
     let stage = Some(fetch_stage().await.ok()?);
     let lessons = if level >= Level::Lessons { Some(fetch_lessons().await.ok()?) } else { None };
+    let course = if level >= Level::Course { Some(fetch_course().await.ok()?) } else { None };
     let mut panels = None;
     if level >= Level::Panels {
         QuestionCode::load().await.ok()?;
         panels = Some(fetch_panels().await.ok()?);
     }
-    Some(Loaded { level, stage, lessons, panels })
+    Some(Loaded { level, stage, lessons, course, panels })
 }
 
 /// Runs a Web Worker's job: either testing a student's program, or searching for runs that violate a safety

@@ -21,7 +21,7 @@ use yew::Context;
 const MAX_WAIT_FRAMES: usize = 30;
 
 pub(super) fn level_of_dialog(dialog: Dialog) -> Level {
-    if dialog == Dialog::Learn { Level::Lessons } else { Level::Panels }
+    if dialog == Dialog::Learn { Level::Course } else { Level::Panels }
 }
 
 impl App {

@@ -126,7 +126,9 @@ impl Tools for LessonTools {
 
     fn view(&self, slot: Slot, on: &Callback<Msg>) -> Html {
         match slot {
-            Slot::Dialog(Dialog::Learn) => self.learn_dialog.view(on),
+            Slot::Dialog(Dialog::Learn) => {
+                super::lazy::loaded().course.map(|draw| draw(&self.learn_dialog, on)).unwrap_or_default()
+            }
             Slot::TaskCard => self.card.view(&self.learning, on),
             Slot::Board(logs, marks) => {
                 self.board.view(logs, marks.and_then(|marks| marks.subjects.reason.clone()))

@@ -4,8 +4,11 @@
 use super::comparison::{self, BranchComparison};
 use super::strip::legend_icon;
 use super::{Timeline, labels};
+use crate::page::common::chunks::fetched_with;
 use crate::page::common::dom::key_press::KeyPress;
+use crate::page::common::dom::site_file;
 use crate::page::common::message::Msg;
+use crate::page::common::message::notice::Notice;
 use crate::page::common::message::timeline::TimelineMsg;
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::buttons::{Button, close_button};
@@ -14,8 +17,19 @@ use crate::page::common::widgets::memoized_component::{on_click, on_event};
 use raftglass_sim::{Branch, BranchId, Micros, Place};
 use raftglass_text::{self, Label, timeline as text};
 use raftglass_view::timeline::{BranchNode, Kind, TreeLine, beside, tree};
+use std::cell::Cell;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::{AttrValue, Callback, Html, KeyboardEvent, MouseEvent, NodeRef, TargetCast as _, html};
+
+type Draw = fn(&BranchesDialog, &BranchComparison, NodeRef, &Callback<Msg>) -> Html;
+
+fetched_with!(dialogs, fetch_view() -> Draw { draw });
+
+thread_local! {
+    /// The dialog's view, once its chunk is loaded.
+    static VIEW: Cell<Option<Draw>> = const { Cell::new(None) };
+}
 
 #[derive(Default)]
 pub struct BranchesDialog {
@@ -44,6 +58,9 @@ struct BranchRow {
 
 impl Timeline {
     pub(super) fn set_dialog_open(&mut self, run: &mut RunState, open: bool) {
+        if open && VIEW.get().is_none() {
+            return spawn_local(load_and_open(run.on.clone()));
+        }
         self.dialog = open.then(BranchesDialog::default);
         if open {
             self.begin_comparison(run);
@@ -127,7 +144,26 @@ impl Timeline {
     }
 }
 
+async fn load_and_open(on: Callback<Msg>) {
+    VIEW.set(fetch_view().await.ok());
+    if VIEW.get().is_some() {
+        on.emit(TimelineMsg::BranchesDialog(true).into());
+    } else {
+        site_file::report_failure();
+        on.emit(Msg::Notice(Notice::NotFetched));
+    }
+}
+
 pub fn view(
+    dialog: &BranchesDialog,
+    comparison: &BranchComparison,
+    node_ref: NodeRef,
+    on: &Callback<Msg>,
+) -> Html {
+    VIEW.get().map(|draw| draw(dialog, comparison, node_ref, on)).unwrap_or_default()
+}
+
+fn draw(
     dialog: &BranchesDialog,
     comparison: &BranchComparison,
     node_ref: NodeRef,

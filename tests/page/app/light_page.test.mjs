@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { rendered, settled } from "../harness/activity.mjs";
+import { branchOff } from "../harness/branches.mjs";
 import { showsStep } from "../harness/course-pages.mjs";
 import { advance } from "../harness/frames.mjs";
 import { openCluster } from "../harness/open.mjs";
@@ -24,10 +25,10 @@ test("the default screen loads the panels only when Inspect is pointed at", asyn
   await cluster.until(({ servers }) => servers[1].role === "stopped", "the crash");
   assert.deepEqual(chunks(), ["stage"]);
   await cluster.button("Inspect").hover();
-  await soon(chunks, ["lessons", "panels", "stage"]);
+  await soon(chunks, ["dialogs", "lessons", "panels", "stage"]);
   await cluster.button("Inspect").click();
   await page.locator(".dock .details").waitFor();
-  assert.equal(chunks().length, 3);
+  assert.equal(chunks().length, 4);
 });
 
 test("a lesson loads no panels, and keeps its step when they arrive", async (t) => {
@@ -40,6 +41,22 @@ test("a lesson loads no panels, and keeps its step when they arrive", async (t) 
   await page.locator(".dock .details").waitFor();
   await cluster.button("Back").click();
   await showsStep(page, /1 of 10/);
+});
+
+test("Learn and the branches load only their views, also after a failed download", async (t) => {
+  const { page, cluster, chunks } = await openDefault(t, "?seed=1&at=1000&paused", { troublesExpected: true });
+  await page.route(/split_dialogs/, (route) => route.fulfill({ status: 503 }));
+  await branchOff(page, 0.3, 2);
+  await page.locator(".tl-branches").click();
+  await page.locator(".notice", { hasText: "could not be loaded" }).waitFor();
+  await page.unroute(/split_dialogs/);
+  await page.locator(".tl-branches").click();
+  await page.locator(".tl-dialog").waitFor();
+  await page.keyboard.press("Escape");
+  assert.deepEqual([...new Set(chunks())], ["dialogs", "stage"]);
+  await cluster.button("Learn").click();
+  await page.locator("dialog .course-row").first().waitFor();
+  assert.deepEqual([...new Set(chunks())], ["dialogs", "lessons", "stage"]);
 });
 
 test("a script line waits for the panels, also after a failed download", async (t) => {

@@ -71,7 +71,7 @@ impl OpenRun {
     /// Adds the tools that have been loaded since the last call, starts the `requested` script, and repeats the
     /// messages that have waited.
     pub fn extend_tools(&mut self, requested: Option<Rc<ScriptStart>>) {
-        let Loaded { level, stage: Some(stage), lessons, panels } = lazy::loaded() else { return };
+        let Loaded { level, stage: Some(stage), lessons, panels, .. } = lazy::loaded() else { return };
         let before = mem::replace(&mut self.level, level);
         if before == level {
             return;
