@@ -79,7 +79,9 @@ fn any_fact() -> impl Strategy<Value = Fact> {
         proptest::option::of(any_server()).prop_map(Fact::Vote),
         proptest::option::of(any_server()).prop_map(Fact::Follows),
         any_log().prop_map(Fact::Log),
-        any_log().prop_filter_map("no entry", |log| log.last().cloned().map(Fact::Has)),
+        // `has` needs a command.
+        any_log()
+            .prop_filter_map("no entry", |log| log.into_iter().rfind(|entry| !entry.is_bare).map(Fact::Has)),
         (any_text(), proptest::option::of(any_text())).prop_map(|(key, value)| Fact::Key { key, value }),
         (proptest::sample::select(peers), any_server(), any_comparison())
             .prop_map(|(number, peer, comparison)| Fact::Peer(number, peer, comparison)),
