@@ -63,8 +63,10 @@ test("an entry in flight is not filled, and its arrowhead is on the side of its 
     const receiver = centre(document.querySelector(`[data-server="${message.dataset.to}"]`));
     const distance = (element) => Math.hypot(centre(element).x - receiver.x, centre(element).y - receiver.y);
     const entry = message.querySelector(".cargo rect + rect");
+    const { fill } = getComputedStyle(entry);
+    entry.style.fill = "var(--panel)";
     return {
-      isOutlined: getComputedStyle(entry).fill === getComputedStyle(document.querySelector(".entry.on-disk rect")).fill,
+      isOutlined: fill === getComputedStyle(entry).fill,
       pointsForward: distance(message.firstElementChild) < distance(entry),
     };
   });
