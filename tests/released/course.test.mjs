@@ -28,7 +28,7 @@ const withoutExplanation = (position) => position.replace(/\n.*(Not quite\. The 
 for (const [name, { run, position }] of Object.entries(tasks)) {
   test(`the ${name} task resumes where it was left`, async (t) => {
     const { page } = await openStored(t, local, `?${TASKS[name].parameter}&speed=10`, run);
-    await soon(async () => withoutExplanation(await TASKS[name].position(page)), withoutExplanation(position), passing(page));
+    await soon(async () => withoutExplanation(await TASKS[name].position(page)).trimEnd(), withoutExplanation(position).trimEnd(), passing(page));
     if (name === "lesson") assert.match(await TASKS.lesson.position(page), /Your answer: It votes for S5, too/);
   });
 }
