@@ -7,6 +7,7 @@ import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { serve } from "../../tests/page/harness/server.mjs";
 import { launchChromium } from "../dev/chromium.mjs";
+import { BUDGETS } from "../site/budgets.mjs";
 import { CLI_FEATURES, measureCall } from "./bench-features-cli.mjs";
 import { PAGE_FEATURES, measureScene } from "./bench-features-page.mjs";
 
@@ -20,9 +21,6 @@ import { PAGE_FEATURES, measureScene } from "./bench-features-page.mjs";
  * CPU time, and the longest task of a page. With `isCut`, the work was stopped at the time limit.
  * @typedef {{ seconds: number, freezeMs?: number, isCut: boolean }} Cost
  */
-
-/** Maximum freeze at the usual size. */
-const MAX_FREEZE_MS = 200;
 
 const { values: options } = parseArgs({
   options: {
@@ -60,7 +58,7 @@ async function printTable(title, columns, features, measure) {
         cells.push(grouped(size), (isCut ? "> " : "") + seconds.toFixed(2));
         if (freezeMs === undefined) continue;
         cells.push(grouped(freezeMs));
-        if (size === sizes[0] && freezeMs > MAX_FREEZE_MS) fail(`${name}: a freeze of more than ${MAX_FREEZE_MS} ms`);
+        if (size === sizes[0] && freezeMs > BUDGETS.freezeMs) fail(`${name}: a freeze of more than ${BUDGETS.freezeMs} ms`);
       } catch (error) {
         cells.push(grouped(size), ...columns.map(() => "fails"));
         fail(`${name}, ${size}: ${error}`);

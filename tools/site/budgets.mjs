@@ -10,4 +10,6 @@ export const BUDGETS = {
   /** With nine servers or 200 entries, relative to the default cluster. */
   largeFrameRatio: 1.3,
   idleFrames: 0,
+  /** Of an export, import or grading at the usual size. */
+  freezeMs: 200,
 };
