@@ -228,7 +228,7 @@ test("every figure prints on one sheet with its title and link, whether or not i
   await rendered(frame);
   assert.equal(await page.locator("iframe").count(), 1, "distant figures have loaded");
   const sheets = await printSheets(page, { format: "A4" });
-  assertPrinted(sheets, { title: "Seen figure", servers: 5 });
+  assertPrinted(sheets, { title: "Seen figure", servers: 5, hidesRing: true });
   assert.match(sheets.find((sheet) => sheet.includes("Seen figure")), /S1 leads term 2/);
   assertPrinted(sheets, { title: "A follower crashes", servers: 3 });
   assertPrinted(sheets, { title: "A split vote", servers: 5 });
