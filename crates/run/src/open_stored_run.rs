@@ -42,7 +42,7 @@ struct Target<S> {
 #[allow(clippy::large_enum_variant, reason = "each value is matched at once, and never stored")]
 pub enum Progress<S> {
     /// More replay is needed.
-    Going(Opening<S>),
+    Replaying(Opening<S>),
     /// The run is open. Changes made while opening it are not written before [`Session::flush`].
     Open(Session<S>),
 }
@@ -189,7 +189,7 @@ impl<S: Storage> Opening<S> {
                 Err(search) => Stage::Search(search, target),
             },
         };
-        Ok(Progress::Going(Opening { saved, stage }))
+        Ok(Progress::Replaying(Opening { saved, stage }))
     }
 
     /// Replays all remaining events and returns the session.
@@ -199,7 +199,7 @@ impl<S: Storage> Opening<S> {
     pub fn finish(mut self) -> Result<Session<S>, OpenError> {
         loop {
             match self.advance(u64::MAX)? {
-                Progress::Going(opening) => self = opening,
+                Progress::Replaying(opening) => self = opening,
                 Progress::Open(session) => return Ok(session),
             }
         }
@@ -213,7 +213,7 @@ impl<S: Storage> Progress<S> {
     /// Returns [`OpenError::Unreadable`] if the record cannot be replayed.
     pub fn finish(self) -> Result<Session<S>, OpenError> {
         match self {
-            Progress::Going(opening) => opening.finish(),
+            Progress::Replaying(opening) => opening.finish(),
             Progress::Open(session) => Ok(session),
         }
     }
@@ -234,7 +234,7 @@ fn start_replay<S>(saved: Saved, stage: impl FnOnce(Replay) -> Stage<S>) -> Resu
     let (before, _) = saved.divided();
     let record = Record::new(setup, before.to_vec());
     let replay = Replay::new(record, place).map_err(replay_error)?;
-    Ok(Progress::Going(Opening { saved: Box::new(saved), stage: stage(replay) }))
+    Ok(Progress::Replaying(Opening { saved: Box::new(saved), stage: stage(replay) }))
 }
 
 fn start_recovery(world: World, saved: &mut Saved) -> RecoverySearch {

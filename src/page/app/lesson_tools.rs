@@ -3,11 +3,12 @@
 mod remote_control;
 
 use super::stage_tools::{StageTools, reload_with_link};
-use super::tools::{self, RunEvent, Slot, Tools, downcast};
+use super::tools::{self, RunEvent, Slot, Status, Tools, downcast};
 use crate::page::common::browser::{self, task_runs::Browser};
 use crate::page::common::dom::url;
 use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
 use crate::page::common::message::{exits, learn::TaskMsg};
+use crate::page::common::tool_response::Response;
 use crate::page::common::widgets::memoized_component::part;
 use crate::page::embedding::host::{Host, Hosted};
 use crate::page::learn::board::BoardState;
@@ -21,12 +22,10 @@ use crate::page::stage::ring::Overlay;
 use raftglass_embed::Panel;
 use raftglass_script::script::Script;
 use raftglass_sim::{Origin, World};
-use raftglass_text::Sentence;
 use raftglass_view::common::keys::Command;
 use raftglass_view::learn::learning::Learning;
 use raftglass_view::learn::playable::pace;
 use raftglass_view::learn::player::Player;
-use raftglass_view::learn::scene::Scene;
 use raftglass_view::learn::script_start::{ScriptStart, Task};
 use raftglass_view::learn::task::TaskKind;
 use raftglass_view::stage::geometry::Ring;
@@ -64,45 +63,48 @@ pub fn extend(
 }
 
 impl Tools for LessonTools {
-    fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> bool {
+    fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> Response {
         let PanelContext { run, timeline, .. } = context;
         let has_only_buttons = self.learning.playable().is_some() && !*run.panels_open;
         match event {
-            RunEvent::Key(command) if has_only_buttons && command != Command::PlayPause => return true,
+            RunEvent::Key(command) if has_only_buttons && command != Command::PlayPause => {
+                return Response::Handled;
+            }
             // The figure's sentence is a live region.
-            RunEvent::Narrated(_) if has_only_buttons => return false,
+            RunEvent::Narrated(_) if has_only_buttons => return Response::Proceed,
             RunEvent::BeforeFrame(elapsed_ms) => {
-                let moved = self.stage.handle(context, event);
+                let moved = self.stage.handle(context, event) == Response::Handled;
                 return self.drive(context, elapsed_ms, moved);
             }
             RunEvent::AfterFrame(_) => {
                 self.stage.handle(context, event);
                 self.notify_host(context);
-                return false;
+                return Response::Proceed;
             }
             RunEvent::BeforeStep => {
-                return !run.session.is_past()
+                let has_stepped = !run.session.is_past()
                     && (with_task_run(run, timeline, |run| self.learning.step(run))
                         || self.stage.network.step(run));
+                return Response::handled_if(has_stepped);
             }
-            RunEvent::AfterStep => return self.learning.awaits_reader(run.session),
+            RunEvent::AfterStep if self.learning.awaits_reader(run.session) => return Response::AwaitsUser,
             RunEvent::BeforeActions(actions) => {
                 let is_handled = with_task_run(run, timeline, |run| self.learning.intercept(run, actions));
                 if is_handled {
                     // The selection's card closes, together with the focused button.
                     self.card.focus = Default::default();
                 }
-                return is_handled;
+                return Response::handled_if(is_handled);
             }
             RunEvent::Key(command) if card_keys::handle_key(command, self.card.keys(&self.learning)) => {
-                return true;
+                return Response::Handled;
             }
             RunEvent::Key(_) => self.notify_host(context),
             RunEvent::Message(msg) => return self.handle_message(context, msg),
             RunEvent::Changed => {
                 self.refresh(context);
                 self.refresh_stage(context);
-                return false;
+                return Response::Proceed;
             }
             RunEvent::Paint => {
                 self.board.after_render();
@@ -113,15 +115,30 @@ impl Tools for LessonTools {
             }
             RunEvent::LanguageChanged => with_task_run(run, timeline, |run| self.learning.retranslate(run)),
             RunEvent::Dialog(dialog) => self.learn_dialog.set_open(dialog == Some(Dialog::Learn)),
-            RunEvent::Reload if self.reload_at_position().is_some() => return true,
+            RunEvent::Reload if self.reload_at_position().is_some() => return Response::Handled,
             RunEvent::Reload => return reload_with_link(context, self.learning.script().as_ref()),
-            RunEvent::Typed(_)
+            RunEvent::AfterStep
+            | RunEvent::Typed(_)
             | RunEvent::Escape
             | RunEvent::Applied
             | RunEvent::Narrated(_)
             | RunEvent::IntroductionEnded => {}
         }
         self.stage.handle(context, event)
+    }
+
+    fn status(&self) -> Status<'_> {
+        let (task_kind, player) = (self.learning.kind(), self.learning.player.as_ref());
+        Status {
+            task_kind,
+            scene: self.learning.scene(),
+            sets_pace: self.learning.sets_pace(),
+            is_staged: self.learning.is_staged(),
+            plays_to_next_text: player.is_some_and(Player::plays_to_next_text),
+            needs_panels: task_kind == Some(TaskKind::Rules)
+                || player.is_some_and(|player| matches!(player.start.task, Some(Task::RulesRun))),
+            ..self.stage.status()
+        }
     }
 
     fn view(&self, slot: Slot, on: &Callback<Msg>) -> Html {
@@ -137,7 +154,7 @@ impl Tools for LessonTools {
                 Some(view) => part(FigureBar { view: view.clone(), on: on.clone() }),
                 None => Html::default(),
             },
-            _ => self.stage.view_with_scene(slot, self.scene(), self.learning.prompted(), on),
+            _ => self.stage.view_with_scene(slot, self.learning.scene(), self.learning.prompted(), on),
         }
     }
 
@@ -145,49 +162,12 @@ impl Tools for LessonTools {
         self.stage.overlay(ring, selection, on)
     }
 
-    fn has_card(&self) -> bool {
-        self.stage.has_card()
-    }
-
     fn repeats_status(&self, origin: Origin, world: &World, ring: &Ring) -> bool {
         self.stage.repeats_status(origin, world, ring)
     }
 
-    fn service(&self) -> (&str, Option<&Rc<Sentence>>) {
-        self.stage.service()
-    }
-
-    fn task_kind(&self) -> Option<TaskKind> {
-        self.learning.kind()
-    }
-
-    fn is_staged(&self) -> bool {
-        self.learning.is_staged()
-    }
-
-    fn sets_pace(&self) -> bool {
-        self.learning.sets_pace()
-    }
-
-    fn plays_to_next_text(&self) -> bool {
-        self.learning.player.as_ref().is_some_and(Player::plays_to_next_text)
-    }
-
-    fn needs_panels(&self) -> bool {
-        self.task_kind() == Some(TaskKind::Rules)
-            || self
-                .learning
-                .player
-                .as_ref()
-                .is_some_and(|player| matches!(player.start.task, Some(Task::RulesRun)))
-    }
-
     fn lay_out_board(&mut self, width: f64, height: f64) -> Option<Ring> {
         self.board.lay_out(width, height)
-    }
-
-    fn scene(&self) -> Option<&Scene> {
-        self.learning.scene()
     }
 }
 
@@ -219,8 +199,8 @@ impl Hosted for LessonTools {
 
 impl LessonTools {
     /// Lets the host page, the script or random faults advance the run by one frame, unless another tool has
-    /// `moved` it. Returns `false` if no tool controls playback.
-    pub fn drive(&mut self, context: &mut PanelContext, elapsed_ms: f64, moved: bool) -> bool {
+    /// `moved` it.
+    pub fn drive(&mut self, context: &mut PanelContext, elapsed_ms: f64, moved: bool) -> Response {
         let PanelContext { run, timeline, .. } = context;
         if self.learning.playable().is_some() && run.playback.automatic {
             run.playback.frame_speed = Some(pace::speed(run.session.world(), elapsed_ms));
@@ -245,10 +225,10 @@ impl LessonTools {
                 !(past && !run.session.is_past() && self.learning.awaits_reader(run.session));
         }
         <dyn Hosted>::release_held_lines(self, context);
-        moved || scripted || in_challenge
+        Response::handled_if(moved || scripted || in_challenge)
     }
 
-    pub fn handle_message(&mut self, context: &mut PanelContext, msg: &ToolMsg) -> bool {
+    pub fn handle_message(&mut self, context: &mut PanelContext, msg: &ToolMsg) -> Response {
         self.notify_host(context);
         if matches!(msg, ToolMsg::Task(_)) {
             playable::remember_focus();
@@ -256,7 +236,7 @@ impl LessonTools {
         match msg {
             ToolMsg::Invariants(_) => {
                 self.stage.handle_message(context, msg);
-                let is_on_stage = self.scene().is_some() && !*context.run.panels_open;
+                let is_on_stage = self.learning.scene().is_some() && !*context.run.panels_open;
                 if self.learning.running_player().is_some() && !is_on_stage {
                     context.run.on.emit(Msg::RaisePanel(Panel::Script));
                 }
@@ -272,7 +252,7 @@ impl LessonTools {
             ToolMsg::Presenter(msg) => self.handle_presenter_message(context, *msg),
             _ => return self.stage.handle_message(context, msg),
         }
-        true
+        Response::Changed
     }
 
     /// Opens the task of a figure or saved page at its start.
@@ -301,7 +281,8 @@ impl LessonTools {
             self.host.send_position(&position);
         }
         with_task_run(context.run, context.timeline, |run| self.learning.refresh(run));
-        *context.run.forbidden = self.scene().and_then(|scene| scene.forbidden.clone()).unwrap_or_default();
+        *context.run.forbidden =
+            self.learning.scene().and_then(|scene| scene.forbidden.clone()).unwrap_or_default();
         self.board.refresh(&self.learning, context.run.session.world());
         self.update_page_keys();
     }

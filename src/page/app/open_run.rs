@@ -9,7 +9,7 @@ mod save_status;
 mod tool_loading;
 mod update;
 
-use super::tools::{RunEvent, Slot, Tools};
+use super::tools::{RunEvent, Slot, Status, Tools};
 use crate::page::app::lazy::Level;
 use crate::page::common::browser::PageSession;
 use crate::page::common::cached_view_models::Snapshot;
@@ -19,6 +19,7 @@ use crate::page::common::message::{Msg, Selection};
 use crate::page::common::opening;
 use crate::page::common::run_state::{Playback, RunState};
 use crate::page::common::safety_stop::SafetyStop;
+use crate::page::common::tool_response::Response;
 use crate::page::panels::dock::sizes::DockSizes;
 use crate::page::panels::panel::PanelContext;
 use crate::page::share::links_and_files::restore_shared_view;
@@ -232,7 +233,7 @@ impl OpenRun {
     /// Calls `act` with the run's context and a function that notifies the tools.
     fn with_context<T>(
         &mut self,
-        act: impl FnOnce(&mut PanelContext, &mut dyn FnMut(&mut PanelContext, RunEvent) -> bool) -> T,
+        act: impl FnOnce(&mut PanelContext, &mut dyn FnMut(&mut PanelContext, RunEvent) -> Response) -> T,
     ) -> T {
         let task = self.task_kind();
         let OpenRun {
@@ -260,7 +261,7 @@ impl OpenRun {
             on,
         };
         let result = act(&mut PanelContext { run: &mut run, timeline, safety }, &mut |context, event| {
-            tools.as_mut().is_some_and(|tools| tools.handle(context, event))
+            tools.as_mut().map_or(Response::Proceed, |tools| tools.handle(context, event))
         });
         if run.jumped {
             self.reset_after_jump();
@@ -292,9 +293,8 @@ impl OpenRun {
         self.refresh_now();
     }
 
-    /// Sends an event to the panels and tools. Returns the result documented on its `RunEvent` variant, or
-    /// `false` if they are not loaded.
-    pub fn notify(&mut self, event: RunEvent) -> bool {
+    /// Sends an event to the panels and tools.
+    pub fn notify(&mut self, event: RunEvent) -> Response {
         self.with_context(|context, notify| notify(context, event))
     }
 
@@ -310,19 +310,23 @@ impl OpenRun {
         self.tools.as_ref().map(|tools| tools.view(slot, &self.on)).unwrap_or_default()
     }
 
+    fn tools_status(&self) -> Status<'_> {
+        self.tools.as_ref().map(|tools| tools.status()).unwrap_or_default()
+    }
+
     /// Returns the kind of the open task, if any.
     pub fn task_kind(&self) -> Option<TaskKind> {
-        self.tools.as_ref()?.task_kind()
+        self.tools_status().task_kind
     }
 
     /// Returns whether the introduction, a task or a script has a text of its own. These have their own speed.
     fn is_guided(&self) -> bool {
-        self.is_introducing() || self.tools.as_ref().is_some_and(|tools| tools.sets_pace())
+        self.is_introducing() || self.tools_status().sets_pace
     }
 
     /// Returns the picture of the open lesson or challenge.
     pub fn scene(&self) -> Option<&Scene> {
-        self.tools.as_ref()?.scene()
+        self.tools_status().scene
     }
 
     pub fn shows_panels(&self) -> bool {
@@ -353,7 +357,7 @@ impl OpenRun {
 
     /// Returns the sentence about a wrong answer to a client, which takes the place of the narration.
     fn wrong_answer(&self) -> Option<&Rc<Sentence>> {
-        self.tools.as_ref()?.service().1
+        self.tools_status().wrong_answer
     }
 
     /// Returns the run's ID in the browser's storage, or `None` for a run in memory.

@@ -1,7 +1,7 @@
 //! The tools of the lessons, extended by the panels and the dialogs.
 
 use super::lesson_tools::LessonTools;
-use super::tools::{RunEvent, Slot, Tools, downcast};
+use super::tools::{RunEvent, Slot, Status, Tools, downcast};
 use crate::page::common::message::imports::ImportMsg;
 use crate::page::common::message::learn::{LearnMsg, PrintMsg};
 use crate::page::common::message::panels::DiagramMsg;
@@ -10,6 +10,7 @@ use crate::page::common::message::tools::ShareMsg;
 use crate::page::common::message::tools::SvgExportMsg;
 use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
 use crate::page::common::run_state::RunState;
+use crate::page::common::tool_response::Response;
 use crate::page::common::widgets::download::DownloadFallback;
 use crate::page::embedding::dialog::EmbeddingTool;
 use crate::page::embedding::host::Hosted as _;
@@ -22,11 +23,8 @@ use crate::page::share::picture::{self, SvgExportTool};
 use crate::page::share::storyboard::{self, StoryboardDialog};
 use crate::page::stage::ring::Overlay;
 use raftglass_sim::{Origin, World};
-use raftglass_text::Sentence;
 use raftglass_view::learn::resumption::rules_run_start;
-use raftglass_view::learn::scene::Scene;
 use raftglass_view::learn::script_start::ScriptStart;
-use raftglass_view::learn::task::TaskKind;
 use raftglass_view::stage::geometry::Ring;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
@@ -67,7 +65,7 @@ pub fn extend(
 }
 
 impl Tools for PanelTools {
-    fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> bool {
+    fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> Response {
         let PanelContext { run, timeline, safety } = context;
         match event {
             RunEvent::BeforeFrame(elapsed_ms) => {
@@ -76,21 +74,24 @@ impl Tools for PanelTools {
                 return self.lessons.drive(context, elapsed_ms, moved);
             }
             RunEvent::Typed(typed) => {
-                let found = self.palette.run_typed(run, timeline, typed);
+                let response = self.palette.run_typed(run, timeline, typed);
                 safety.after_change(run);
-                return found;
+                return response;
             }
             RunEvent::Key(command) => {
-                if self.lessons.handle(context, event) {
-                    return true;
+                if self.lessons.handle(context, event) == Response::Handled {
+                    return Response::Handled;
                 }
-                let seek = self.panels.events.handle_key(context.run, command, context.timeline);
-                return seek.is_some_and(|seek| self.handle_message(context, &ToolMsg::Timeline(seek)));
+                let Some(seek) = self.panels.events.handle_key(context.run, command, context.timeline) else {
+                    return Response::Proceed;
+                };
+                self.handle_message(context, &ToolMsg::Timeline(seek));
+                return Response::Handled;
             }
             RunEvent::Message(msg) => return self.handle_message(context, msg),
             RunEvent::Changed => {
                 self.refresh(context);
-                return false;
+                return Response::Proceed;
             }
             RunEvent::Paint => self.panels.each(|_, state| state.paint(context)),
             RunEvent::LanguageChanged => {
@@ -101,6 +102,11 @@ impl Tools for PanelTools {
             _ => {}
         }
         self.lessons.handle(context, event)
+    }
+
+    fn status(&self) -> Status<'_> {
+        let status = self.lessons.status();
+        Status { sets_pace: status.sets_pace || self.panels.rules.is_exercise(), ..status }
     }
 
     fn view(&self, slot: Slot, on: &Callback<Msg>) -> Html {
@@ -130,52 +136,20 @@ impl Tools for PanelTools {
         self.lessons.overlay(ring, selection, on)
     }
 
-    fn has_card(&self) -> bool {
-        self.lessons.has_card()
-    }
-
     fn repeats_status(&self, origin: Origin, world: &World, ring: &Ring) -> bool {
         self.lessons.repeats_status(origin, world, ring)
-    }
-
-    fn service(&self) -> (&str, Option<&Rc<Sentence>>) {
-        self.lessons.service()
-    }
-
-    fn has_line_failed(&self) -> bool {
-        self.palette.has_line_failed()
-    }
-
-    fn task_kind(&self) -> Option<TaskKind> {
-        self.lessons.task_kind()
-    }
-
-    fn is_staged(&self) -> bool {
-        self.lessons.is_staged()
-    }
-
-    fn sets_pace(&self) -> bool {
-        self.lessons.sets_pace() || self.panels.rules.is_exercise()
-    }
-
-    fn plays_to_next_text(&self) -> bool {
-        self.lessons.plays_to_next_text()
     }
 
     fn lay_out_board(&mut self, width: f64, height: f64) -> Option<Ring> {
         self.lessons.lay_out_board(width, height)
     }
-
-    fn scene(&self) -> Option<&Scene> {
-        self.lessons.scene()
-    }
 }
 
 impl PanelTools {
-    fn handle_message(&mut self, context: &mut PanelContext, msg: &ToolMsg) -> bool {
+    fn handle_message(&mut self, context: &mut PanelContext, msg: &ToolMsg) -> Response {
         if let ToolMsg::Diagram(DiagramMsg::Hover(point)) = msg {
             self.panels.diagram.point(context.run, context.timeline, *point);
-            return false;
+            return Response::Proceed;
         }
         self.lessons.notify_host(context);
         match msg {
@@ -200,7 +174,7 @@ impl PanelTools {
             }
             ToolMsg::File(msg) => self.files.set_file(msg),
             ToolMsg::Picture(SvgExportMsg::SaveStill) => {
-                picture::save_still(context.run, self.lessons.scene(), self.lessons.board.plan());
+                picture::save_still(context.run, self.lessons.learning.scene(), self.lessons.board.plan());
             }
             ToolMsg::Picture(msg) => self.picture.handle_message(context.run, context.timeline, msg),
             ToolMsg::Storyboard(msg) => {
@@ -214,7 +188,7 @@ impl PanelTools {
             }
             _ => return self.lessons.handle_message(context, msg),
         }
-        true
+        Response::Changed
     }
 
     fn handle_grades_message(&mut self, msg: &GradesMsg, on: &Callback<Msg>) {

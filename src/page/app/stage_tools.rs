@@ -1,11 +1,12 @@
 //! The tools of the stage: the service, the timeline, cards, menus, partitions and presenter mode.
 
-use super::tools::{RunEvent, Slot, Tools};
+use super::tools::{RunEvent, Slot, Status, Tools};
 use crate::page::common::browser;
 use crate::page::common::dom::double_click;
 use crate::page::common::message::panels::InvariantsMsg;
 use crate::page::common::message::tools::PresenterMsg;
 use crate::page::common::message::{Msg, Selection, ToolMsg};
+use crate::page::common::tool_response::Response;
 use crate::page::embedding::presenter::Presenter;
 use crate::page::learn::introduction;
 use crate::page::panels::dock::sizes::docks_are_beside_stage;
@@ -24,7 +25,6 @@ use gloo_events::EventListener;
 use raftglass_embed::Panel;
 use raftglass_script::script::Script;
 use raftglass_sim::{Micros, Origin, World};
-use raftglass_text::Sentence;
 use raftglass_view::common::keys::Command;
 use raftglass_view::learn::prompt::PromptedAction;
 use raftglass_view::learn::scene::Scene;
@@ -74,10 +74,12 @@ pub fn create(PanelContext { run, timeline, .. }: &mut PanelContext) -> Box<dyn 
 }
 
 impl Tools for StageTools {
-    fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> bool {
+    fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> Response {
         let PanelContext { run, timeline, safety } = context;
         match event {
-            RunEvent::BeforeFrame(elapsed_ms) => return self.presenter.advance(run, timeline, elapsed_ms),
+            RunEvent::BeforeFrame(elapsed_ms) => {
+                return Response::handled_if(self.presenter.advance(run, timeline, elapsed_ms));
+            }
             RunEvent::AfterFrame(elapsed_ms) => {
                 timeline.update_journal(run.session);
                 self.live_region.advance(elapsed_ms);
@@ -87,11 +89,13 @@ impl Tools for StageTools {
             }
             RunEvent::Key(Command::Present) => {
                 self.presenter.handle_message(run, timeline, false, PresenterMsg::Toggle);
-                return true;
+                return Response::Handled;
             }
             RunEvent::Key(command) => timeline.handle_key(run, command),
             RunEvent::IntroductionEnded => self.annotations.end_introduction(run),
-            RunEvent::Escape => return self.network.cancel_drawing() || self.presenter.leave(),
+            RunEvent::Escape => {
+                return Response::handled_if(self.network.cancel_drawing() || self.presenter.leave());
+            }
             RunEvent::Message(msg) => return self.handle_message(context, msg),
             RunEvent::Changed => self.refresh(context, None, false),
             RunEvent::Applied => self.service.refresh_values(run.session.world()),
@@ -108,7 +112,16 @@ impl Tools for StageTools {
             RunEvent::Reload => return reload_with_link(context, None),
             _ => {}
         }
-        false
+        Response::Proceed
+    }
+
+    fn status(&self) -> Status<'_> {
+        Status {
+            shown_key: Some(self.service.key()),
+            wrong_answer: self.service.wrong_answer().map(|wrong| &wrong.sentence),
+            has_card: self.card.is_open(),
+            ..Status::default()
+        }
     }
 
     fn view(&self, slot: Slot, on: &Callback<Msg>) -> Html {
@@ -119,16 +132,8 @@ impl Tools for StageTools {
         self.network.overlay(ring, selection, on)
     }
 
-    fn has_card(&self) -> bool {
-        self.card.is_open()
-    }
-
     fn repeats_status(&self, origin: Origin, world: &World, ring: &Ring) -> bool {
         self.service.repeats_status(origin, world, ring)
-    }
-
-    fn service(&self) -> (&str, Option<&Rc<Sentence>>) {
-        (self.service.key(), self.service.wrong_answer().map(|wrong| &wrong.sentence))
     }
 }
 
@@ -171,7 +176,7 @@ impl StageTools {
         }
     }
 
-    pub fn handle_message(&mut self, context: &mut PanelContext, msg: &ToolMsg) -> bool {
+    pub fn handle_message(&mut self, context: &mut PanelContext, msg: &ToolMsg) -> Response {
         let PanelContext { run, timeline, safety } = context;
         match msg {
             ToolMsg::Invariants(InvariantsMsg::Continue) => {
@@ -182,9 +187,9 @@ impl StageTools {
             ToolMsg::Gesture(gesture) => self.network.handle_gesture(run, gesture),
             ToolMsg::Presenter(msg) => self.presenter.handle_message(run, timeline, false, *msg),
             ToolMsg::Menu(msg) => self.menus.handle_message(run, msg),
-            _ => return false,
+            _ => return Response::Proceed,
         }
-        true
+        Response::Changed
     }
 
     /// Updates the view models. With `omits_staging`, the actions that set up a lesson are not announced.
@@ -209,14 +214,14 @@ impl StageTools {
     }
 }
 
-/// Reloads the page with the run in its URL, and returns `true`. An outdated page needs this, and cannot load more
+/// Reloads the page with the run in its URL. An outdated page needs this, and cannot load more
 /// code for it.
 pub fn reload_with_link(
     PanelContext { run, timeline, .. }: &mut PanelContext,
     script: Option<&Script>,
-) -> bool {
+) -> Response {
     browser::reload(
         links_and_files::link_fragment(run, &timeline.branch_heads(run.session), script).as_deref(),
     );
-    true
+    Response::Handled
 }

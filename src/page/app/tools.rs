@@ -3,6 +3,7 @@
 
 use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
 use crate::page::common::safety_stop::SafetyStop;
+use crate::page::common::tool_response::Response;
 use crate::page::panels::panel::PanelContext;
 use crate::page::stage::logs;
 use crate::page::stage::narration::Marks;
@@ -24,9 +25,9 @@ use yew::{Callback, Html};
 /// Interface through which the open run calls its lazily loaded tools. Dynamic dispatch keeps their code
 /// out of the initial wasm module.
 pub trait Tools: Any {
-    /// Handles an event. Returns the result documented on its [`RunEvent`] variant, or `false` if there is
-    /// none.
-    fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> bool;
+    fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> Response;
+
+    fn status(&self) -> Status<'_>;
 
     /// Renders the content of one area of the page, such as a panel or a dialog.
     fn view(&self, slot: Slot, on: &Callback<Msg>) -> Html;
@@ -34,14 +35,8 @@ pub trait Tools: Any {
     /// Returns the links and the partition line to draw over the cluster.
     fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay;
 
-    /// Returns the key whose values are shown, and the wrong answer that the sentence has to tell, if any.
-    fn service(&self) -> (&str, Option<&Rc<Sentence>>);
-
     /// Returns whether a client's card shows the same as the status line of the request `origin`.
     fn repeats_status(&self, origin: Origin, world: &World, ring: &Ring) -> bool;
-
-    /// Returns whether the selection has a card on the stage.
-    fn has_card(&self) -> bool;
 
     /// Returns the message of the action on `subject` that has this shortcut, if any.
     fn action_for_key(
@@ -54,47 +49,34 @@ pub trait Tools: Any {
         actions::on(subject, world, forbidden).iter().find(|offer| offer.key == Some(key)).map(Msg::from)
     }
 
-    /// Returns whether the script line of the last [`RunEvent::Typed`] has failed at once.
-    fn has_line_failed(&self) -> bool {
-        false
-    }
-
-    /// Returns the kind of the open task, if any.
-    fn task_kind(&self) -> Option<TaskKind> {
-        None
-    }
-
-    /// Returns whether a task or a script has a text for the reader. It then plays at a fixed speed.
-    fn sets_pace(&self) -> bool {
-        false
-    }
-
-    /// Returns whether changes to timers are a script's, and are left out of the narration.
-    fn is_staged(&self) -> bool {
-        false
-    }
-
-    /// Returns whether a task is on its way to its next text, where it pauses by itself. The reader may have no
-    /// button to continue it before that.
-    fn plays_to_next_text(&self) -> bool {
-        false
-    }
-
-    /// Returns whether the task's card is rendered by the tools of the panels.
-    fn needs_panels(&self) -> bool {
-        false
-    }
-
     /// Lays out the log view for a stage of this size, and returns its column of servers. Returns `None` if the
     /// task has the ring.
     fn lay_out_board(&mut self, _width: f64, _height: f64) -> Option<Ring> {
         None
     }
+}
 
-    /// Returns the picture of the open lesson or challenge.
-    fn scene(&self) -> Option<&Scene> {
-        None
-    }
+/// The state of the tools that the open run reads. The default is that of a run without tools.
+#[derive(Default)]
+pub struct Status<'a> {
+    /// The key whose values are shown.
+    pub shown_key: Option<&'a str>,
+    /// The wrong answer that the sentence has to tell.
+    pub wrong_answer: Option<&'a Rc<Sentence>>,
+    /// Whether the selection has a card on the stage.
+    pub has_card: bool,
+    pub task_kind: Option<TaskKind>,
+    /// The picture of the open lesson or challenge.
+    pub scene: Option<&'a Scene>,
+    /// Whether a task or a script has a text for the reader. It then plays at a fixed speed.
+    pub sets_pace: bool,
+    /// Whether changes to timers are a script's, and are left out of the narration.
+    pub is_staged: bool,
+    /// Whether a task is on its way to its next text, where it pauses by itself. The reader may have no
+    /// button to continue it before that.
+    pub plays_to_next_text: bool,
+    /// Whether the task's card is rendered by the tools of the panels.
+    pub needs_panels: bool,
 }
 
 /// Returns the tools of a lower level as their own type, for the next level to wrap.
@@ -105,26 +87,24 @@ pub fn downcast<T: Tools>(tools: Box<dyn Any>) -> Option<T> {
 /// An event that the open run passes to [`Tools::handle`].
 #[derive(Clone, Copy)]
 pub enum RunEvent<'a> {
-    /// A frame of this many milliseconds of real time is about to be played. Returns `true` if a tool, such
-    /// as a script, the presenter or the host page, has advanced the run itself.
+    /// A frame of this many milliseconds of real time is about to be played. A script, the presenter or the host page
+    /// may play it instead.
     BeforeFrame(f64),
     /// A frame of this many milliseconds of real time has been played.
     AfterFrame(f64),
-    /// The run is about to step to its next event. Returns `true` if a script or the random fault injector
-    /// has taken the step.
+    /// The run is about to step to its next event. A script or the random fault injector may take the step instead.
     BeforeStep,
-    /// The run has taken a step. Returns `true` if a script is waiting for the user.
+    /// The run has taken a step.
     AfterStep,
-    /// The user is about to apply these actions. Returns `true` if a lesson has handled them instead.
+    /// The user is about to apply these actions. A lesson may handle them instead.
     BeforeActions(&'a [Action]),
-    /// The input field for client commands has text that is not one. Returns `true` if it is a script line,
-    /// which the command palette then runs.
+    /// The input field for client commands has text that is not one. The command palette runs it if it is a script line.
     Typed(&'a str),
-    /// A shortcut was pressed. Returns `true` if a tool has handled it.
+    /// A shortcut was pressed.
     Key(Command),
-    /// Escape was pressed. Returns `true` if that ended a drag or presenter mode.
+    /// Escape was pressed, which may end a drag or presenter mode.
     Escape,
-    /// A message for a tool. Returns `true` if the page has to be re-rendered.
+    /// A message for a tool.
     Message(&'a ToolMsg),
     /// The simulated cluster may have changed.
     Changed,
@@ -138,8 +118,7 @@ pub enum RunEvent<'a> {
     IntroductionEnded,
     /// A dialog opens, or with `None`, all dialogs are closed.
     Dialog(Option<Dialog>),
-    /// The page should be reloaded while the run is unsaved. Returns `true` if the tools have reloaded it,
-    /// with the run encoded in the URL.
+    /// The page should be reloaded while the run is unsaved. The tools reload it with the run encoded in the URL.
     Reload,
 }
 
@@ -182,10 +161,10 @@ pub enum Slot<'a> {
 pub fn advance(
     context: &mut PanelContext,
     elapsed_ms: f64,
-    mut notify: impl FnMut(&mut PanelContext, RunEvent) -> bool,
+    mut notify: impl FnMut(&mut PanelContext, RunEvent) -> Response,
 ) {
     context.safety.before_advance(context.run);
-    if !notify(context, RunEvent::BeforeFrame(elapsed_ms)) {
+    if notify(context, RunEvent::BeforeFrame(elapsed_ms)) != Response::Handled {
         context.timeline.advance(context.run, elapsed_ms, false);
     }
     context.safety.after_change(context.run);
@@ -194,11 +173,14 @@ pub fn advance(
 
 /// Steps to the next event. Returns `false` if the run stops there, at a violation or because a script waits
 /// for the user.
-pub fn step(context: &mut PanelContext, mut notify: impl FnMut(&mut PanelContext, RunEvent) -> bool) -> bool {
+pub fn step(
+    context: &mut PanelContext,
+    mut notify: impl FnMut(&mut PanelContext, RunEvent) -> Response,
+) -> bool {
     context.safety.before_advance(context.run);
-    if !notify(context, RunEvent::BeforeStep) {
+    if notify(context, RunEvent::BeforeStep) != Response::Handled {
         context.timeline.step(context.run);
     }
     context.safety.after_change(context.run);
-    !context.run.session.has_new_violations() && !notify(context, RunEvent::AfterStep)
+    !context.run.session.has_new_violations() && notify(context, RunEvent::AfterStep) != Response::AwaitsUser
 }

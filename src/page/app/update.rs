@@ -5,6 +5,7 @@ use super::{App, AppMsg, spawn};
 use crate::page::app::tools::RunEvent;
 use crate::page::common::dom::key_buffer;
 use crate::page::common::message::{Dialog, Msg, SavedRunsStatus};
+use crate::page::common::tool_response::Response;
 use crate::page::common::widgets::dialog;
 use crate::page::common::widgets::loading::Loading;
 use crate::page::common::{browser, languages, opening, preferences};
@@ -170,7 +171,7 @@ impl App {
     fn reload(&mut self) {
         let with_link = self.run.as_mut().is_some_and(|run| {
             run.handle_message(Msg::Unload);
-            !run.is_saved() && run.notify(RunEvent::Reload)
+            !run.is_saved() && run.notify(RunEvent::Reload) == Response::Handled
         });
         if !with_link {
             browser::reload(None);

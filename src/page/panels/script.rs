@@ -174,7 +174,7 @@ fn with_tooltip(label: Label, tooltip: Label, msg: Msg) -> Button {
 /// Renders the script's result, unless the card above the cluster shows it.
 fn result_card(played: &PlayerView) -> Html {
     match played.state {
-        PlayerState::Broken if !played.stopped => {
+        PlayerState::AtViolation if !played.stopped => {
             html! { <p class="card bad">{ text::SCRIPT_BROKEN }</p> }
         }
         PlayerState::Done => {

@@ -9,6 +9,7 @@ use crate::page::common::message::Msg;
 use crate::page::common::message::open_request::{OpenRequest, RunSource};
 use crate::page::common::message::tools::PaletteMsg;
 use crate::page::common::run_state::RunState;
+use crate::page::common::tool_response::Response;
 use crate::page::timeline::Timeline;
 use commands::PageCommand;
 use line_runner::{LineRunner, LineState};
@@ -53,20 +54,16 @@ impl PaletteTool {
         self.result = LineResult { number: self.result.number, ..LineResult::default() };
     }
 
-    /// Runs a text from the input field for client commands if it is a complete script line. Returns whether
-    /// it is one.
-    pub fn run_typed(&mut self, run: &mut RunState, timeline: &mut Timeline, line: &str) -> bool {
+    /// Runs a text from the input field for client commands if it is a complete script line.
+    pub fn run_typed(&mut self, run: &mut RunState, timeline: &mut Timeline, line: &str) -> Response {
         let is_script_line = Script::parse(line)
             .is_ok_and(|script| matches!(script.lines.first(), Some(Line::Setup(_) | Line::Step { .. })));
-        if is_script_line {
-            self.result.failed = false;
-            self.handle_message(run, timeline, &PaletteMsg::Run(line.to_owned()));
+        if !is_script_line {
+            return Response::Proceed;
         }
-        is_script_line
-    }
-
-    pub fn has_line_failed(&self) -> bool {
-        self.result.failed
+        self.result.failed = false;
+        self.handle_message(run, timeline, &PaletteMsg::Run(line.to_owned()));
+        if self.result.failed { Response::LineFailed } else { Response::Handled }
     }
 
     pub fn handle_message(

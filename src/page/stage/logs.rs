@@ -17,7 +17,8 @@ use raftglass_text::{self as text, Language};
 use raftglass_view::common::quorum::Quorum;
 use raftglass_view::common::server_names::Names;
 use raftglass_view::common::views::{LogView, RoleView, ServerView};
-use raftglass_view::stage::logs::cell::{self, Cell, KeyForms};
+use raftglass_view::stage::logs::cell::{self, Cell};
+use raftglass_view::stage::logs::command_label::{self, KeyForms};
 use raftglass_view::stage::logs::window::{self, ColumnKeys, Extent, Window};
 use raftglass_view::stage::logs::{indexes, keyboard_navigation};
 use raftglass_view::stage::reason::Grid;
@@ -259,7 +260,7 @@ impl Component for Logs {
         let active = active.map(|quorum| input::element_id(quorum.server, quorum.entry.index));
         let marks =
             overlay.as_ref().map(|overlay| overlay.marks.draw(&self.grid(), logs)).unwrap_or_default();
-        let key_forms = KeyForms::of(logs, &window, self.cell(), &cell::short_form);
+        let key_forms = KeyForms::of(logs, &window, self.cell(), &command_label::short_form);
         html! {
             <><section class="logs" aria-label={text::LOGS}>
                 if self.fixed_cell.is_none() {
@@ -466,7 +467,7 @@ fn term_and_command_width(logs: &[LogView]) -> (Term, usize) {
         let last = view.last().index.0;
         (last.saturating_sub(WIDTH_SAMPLE_ENTRIES)..last).filter_map(|before| view.log.get(Index(before + 1)))
     });
-    (term, commands.map(|entry| cell::letters(&entry.payload)).max().unwrap_or_default())
+    (term, commands.map(|entry| command_label::letters(&entry.payload)).max().unwrap_or_default())
 }
 
 /// The heights of the row of indexes and of the lowest log, in pixels, as in `www/styles/stage/logs.css`.

@@ -4,7 +4,7 @@ use super::{PastAccess, Timeline, labels};
 use crate::page::common::browser::PageSession;
 use crate::page::common::run_state::RunState;
 use raftglass_run::travel::Stride;
-use raftglass_script::script::Stage;
+use raftglass_script::script::DrivenCluster;
 use raftglass_sim::{Micros, Notification, Place, ReplayEnd};
 use raftglass_text::timeline as text;
 use raftglass_view::stage::narration::is_stop;
@@ -44,7 +44,7 @@ impl Timeline {
             self.on_switch(run, switch);
             self.report_jumps(run);
         } else {
-            Stage::wait_until(run.session, moment);
+            DrivenCluster::wait_until(run.session, moment);
         }
     }
 

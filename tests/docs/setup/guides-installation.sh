@@ -1,6 +1,6 @@
 # The files of a release. The archive holds the program under test instead of an optimized build.
 # shellcheck shell=bash
-name=raftglass-0.9.1-linux-x86_64
+name=raftglass-0.10.0-linux-x86_64
 mkdir "../$name"
 cp "$(command -v raftglass)" "../$name"
 python3 -m zipfile -c "$name.zip" "../$name"

@@ -125,7 +125,7 @@ fn a_saved_run_goes_on_with_what_its_disks_hold_or_is_left_alone() {
         // Opening has up to three phases: replay to the header's position, catch up with the disks, and
         // finish.
         let opened = (0..3).fold(opened, |opened, _| match opened {
-            Ok(Progress::Going(opening)) => opening.advance(MAX_REPLAY_EVENTS),
+            Ok(Progress::Replaying(opening)) => opening.advance(MAX_REPLAY_EVENTS),
             done => done,
         });
         if let Ok(Progress::Open(mut session)) = opened {

@@ -2,7 +2,7 @@
 
 use super::golden::{parse, scripts};
 use raftglass::run::{MemoryOnlyReason, Session};
-use raftglass::script::{self, PlayerState, Script, ScriptPlayer, Stage, WhyFailed};
+use raftglass::script::{self, DrivenCluster, PlayerState, Script, ScriptPlayer, WhyFailed};
 use raftglass::sim::{Invariant, Micros, World};
 use raftglass::store::KeyValues;
 use std::path::Path;
@@ -24,7 +24,7 @@ fn watch(performance: &mut ScriptPlayer, world: &mut World, frame: Micros) {
     let mut until = frame;
     while !performance.is_over() {
         performance.resume();
-        if !performance.watch(until, world) && *performance.state() == PlayerState::Going {
+        if !performance.watch(until, world) && *performance.state() == PlayerState::Running {
             assert_eq!(world.now(), until.max(world.now()), "a frame was cut short");
             until = world.now().max(until).plus(frame);
         }
@@ -84,8 +84,8 @@ fn playback_pauses_at_notes_and_questions() {
         seen.push(performance.state().clone());
         performance.resume();
     }
-    let asks = PlayerState::Asks { question: 4, answers: 5..7 };
-    assert_eq!(seen, [PlayerState::Speaks(0..2), PlayerState::Speaks(3..4), asks, PlayerState::Done]);
+    let asks = PlayerState::AtQuestion { question: 4, answers: 5..7 };
+    assert_eq!(seen, [PlayerState::AtNote(0..2), PlayerState::AtNote(3..4), asks, PlayerState::Done]);
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn violation_pauses_playback_until_resumed() {
         if performance.run(50, &mut session) {
             continue;
         }
-        if *performance.state() == PlayerState::Broken {
+        if *performance.state() == PlayerState::AtViolation {
             let newest = session.world().violations().last().expect("one");
             assert_eq!((newest.event, newest.at), (session.world().events(), session.now()), "{newest:?}");
             kinds.push(newest.invariant);
@@ -135,5 +135,5 @@ fn figure_8_with_its_rule_plays_without_pausing() {
     let mut performance = ScriptPlayer::new(&script);
     while performance.run(1000, &mut session) {}
     assert_eq!(*performance.state(), PlayerState::Done);
-    assert!(!session.holds_still());
+    assert!(!session.must_pause());
 }

@@ -1,13 +1,13 @@
-//! Implements `Stage` for `Session`, so that scripts can drive the open run.
+//! Implements `DrivenCluster` for `Session`, so that scripts can drive the open run.
 
 use super::{Refused, Session};
 use raftglass_node::store::Storage;
-use raftglass_script::script::{Stage, WhyFailed};
+use raftglass_script::script::{DrivenCluster, WhyFailed};
 use raftglass_sim::{Action, Micros, World};
 
 /// Pauses the script at an invariant violation, until [`Session::ignore_past_violations`] is called. Changes
 /// are saved by [`Session::flush`].
-impl<S: Storage> Stage for Session<S> {
+impl<S: Storage> DrivenCluster for Session<S> {
     fn world(&self) -> &World {
         &self.world
     }
@@ -27,7 +27,7 @@ impl<S: Storage> Stage for Session<S> {
         self.world.wait_until(time);
     }
 
-    fn holds_still(&self) -> bool {
+    fn must_pause(&self) -> bool {
         self.has_new_violations()
     }
 }

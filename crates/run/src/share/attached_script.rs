@@ -85,7 +85,7 @@ pub fn performance_at(script: &Script, world: &World) -> Option<ScriptPlayer> {
         let actions = replayed.record().actions().len();
         let at_narration = matches!(
             player.state(),
-            PlayerState::Speaks(_) | PlayerState::Asks { .. } | PlayerState::Prompts(_)
+            PlayerState::AtNote(_) | PlayerState::AtQuestion { .. } | PlayerState::AtPrompt(_)
         );
         let has_arrived = actions == action_count && Place::of(&replayed) == end;
         // Lines such as `expect` leave the cluster unchanged, so the digests are compared only once.
@@ -172,7 +172,7 @@ wait 20ms
         while !player.is_over() {
             player.resume();
             player.watch(Micros(u64::MAX), &mut world);
-            let (PlayerState::Speaks(_) | PlayerState::Asks { .. }) = player.state() else {
+            let (PlayerState::AtNote(_) | PlayerState::AtQuestion { .. }) = player.state() else {
                 continue;
             };
             pauses += 1;

@@ -198,7 +198,7 @@ fn opens_run_incrementally() {
     let session = loop {
         progress = match progress {
             raftglass_run::Progress::Open(session) => break session,
-            raftglass_run::Progress::Going(opening) => {
+            raftglass_run::Progress::Replaying(opening) => {
                 let (done, total) = opening.progress();
                 assert!(done >= last.0 && done <= total && total == place.events, "{done} of {total}");
                 last = (done, total);

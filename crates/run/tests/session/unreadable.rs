@@ -52,7 +52,7 @@ fn rejects_missing_or_corrupt_header() {
 #[test]
 fn finds_a_position_beyond_the_event_limit_before_the_replay() {
     let length = |storage: &TestStorage| match Opening::<TestStorage>::view(storage, &run("free")) {
-        Ok(Progress::Going(opening)) => opening.check_length(),
+        Ok(Progress::Replaying(opening)) => opening.check_length(),
         _ => panic!("the run is readable"),
     };
     let stored = saved_run();

@@ -3,7 +3,7 @@
 use super::support::TestStorage;
 use raftglass_run::travel::HistoryRebuild;
 use raftglass_run::{MemoryOnlyReason, Session};
-use raftglass_script::script::{PlayerState, Script, ScriptPlayer, Stage};
+use raftglass_script::script::{DrivenCluster, PlayerState, Script, ScriptPlayer};
 use raftglass_sim::{Micros, ReplayEnd};
 
 /// With the up-to-date check disabled, S3 is disconnected while an entry is committed, and then starts an
@@ -19,9 +19,9 @@ crash S1
 timeout S3
 ";
 
-fn run_script(stage: &mut impl Stage, script: &Script) {
+fn run_script(cluster: &mut impl DrivenCluster, script: &Script) {
     let mut performance = ScriptPlayer::new(script);
-    while performance.run(100, stage) {}
+    while performance.run(100, cluster) {}
     assert_eq!(*performance.state(), PlayerState::Done);
 }
 

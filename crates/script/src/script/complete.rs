@@ -8,12 +8,12 @@ mod example_values;
 
 pub use cluster_values::CompletionContext;
 
-use super::line_error::Expected;
-use super::lines::Line;
-use super::parser_expectations::ParseLog;
-use super::reader::Reader;
-use super::setup::{SETUP_KEYWORD, value_of};
-use super::step::{MessageVerb, Step};
+use crate::script::syntax::line_error::Expected;
+use crate::script::syntax::lines::Line;
+use crate::script::syntax::parser_expectations::ParseLog;
+use crate::script::syntax::reader::Reader;
+use crate::script::syntax::setup::{SETUP_KEYWORD, value_of};
+use crate::script::syntax::step::{MessageVerb, Step};
 use example_values::Examples;
 use raftglass_raft::ServerId;
 use std::ops::Range;

@@ -137,7 +137,7 @@ answer \"Yes\" when S1 commit 1
 {steps}"
         ));
         let (mut player, mut world) = (ScriptPlayer::new(&script), script.world().unwrap());
-        while *player.state() == PlayerState::Going {
+        while *player.state() == PlayerState::Running {
             player.watch(Micros(u64::MAX), &mut world);
         }
         [3, 4].map(|answer| player.predict(answer, &world))

@@ -38,9 +38,9 @@ fn player_pauses_before_the_action_and_judges_after_it() {
         while player.watch(Micros(u64::MAX), &mut world) {}
         (player.state().clone(), world.record().actions().len(), player.judged().len())
     };
-    assert_eq!(pause(), (PlayerState::Asks { question: 3, answers: 4..7 }, 1, 0));
-    assert_eq!(pause(), (PlayerState::Prompts(7), 1, 0));
-    assert_eq!(pause(), (PlayerState::Speaks(10..11), 2, 2));
+    assert_eq!(pause(), (PlayerState::AtQuestion { question: 3, answers: 4..7 }, 1, 0));
+    assert_eq!(pause(), (PlayerState::AtPrompt(7), 1, 0));
+    assert_eq!(pause(), (PlayerState::AtNote(10..11), 2, 2));
 }
 
 #[test]

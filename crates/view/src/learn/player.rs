@@ -190,7 +190,7 @@ impl Player {
 
     /// Returns whether the script is paused: at explanatory text, a question, a safety violation, or its end.
     pub fn is_paused(&self) -> bool {
-        *self.script_player.state() != PlayerState::Going
+        *self.script_player.state() != PlayerState::Running
     }
 
     pub fn view(&self, now: Micros) -> PlayerView {
@@ -224,7 +224,7 @@ impl Player {
 
     /// Returns whether the script waits for the reader to perform its next step.
     pub fn is_prompting(&self) -> bool {
-        matches!(self.script_player.state(), PlayerState::Prompts(_))
+        matches!(self.script_player.state(), PlayerState::AtPrompt(_))
     }
 
     /// Returns the built-in lesson that is being played, if any.
@@ -278,11 +278,11 @@ impl Player {
     pub(super) fn pause(&self) -> Option<Pause> {
         match self.script_player.state() {
             _ if self.stopped => None,
-            PlayerState::Speaks(_) | PlayerState::Asks { .. } | PlayerState::Prompts(_) => {
+            PlayerState::AtNote(_) | PlayerState::AtQuestion { .. } | PlayerState::AtPrompt(_) => {
                 Some(Pause(self.script_player.line()))
             }
             PlayerState::Done => Some(Pause(self.script_player.lines().len())),
-            PlayerState::Going | PlayerState::Broken | PlayerState::Failed(_) => None,
+            PlayerState::Running | PlayerState::AtViolation | PlayerState::Failed(_) => None,
         }
     }
 

@@ -2,7 +2,7 @@
 
 mod command_path;
 
-pub use command_path::{CommandEntries, CommandEntry, CommandPath, Delivery, EntryFate, WhyAsked};
+pub use command_path::{CommandEntries, CommandEntry, CommandPath, Delivery, DeliveryReason, EntryOutcome};
 
 use crate::common::quorum::request_status;
 use raftglass_node::kv::{KvStore, RequestTag};
@@ -208,7 +208,7 @@ mod tests {
         let clients = Clients::of(&world);
         assert!(!clients.paths.is_empty());
         let was_redirected =
-            |path: &Rc<CommandPath>| path.deliveries.iter().any(|one| one.reason == WhyAsked::SentOn);
+            |path: &Rc<CommandPath>| path.deliveries.iter().any(|one| one.reason == DeliveryReason::Redirect);
         assert!(clients.paths.iter().any(was_redirected), "the client follows a redirect");
         assert!(redirect_count > 0, "the client starts with an arbitrary server");
         let (_, table) = &clients.duplicates[0];

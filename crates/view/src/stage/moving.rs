@@ -1,6 +1,6 @@
 //! Values that are animated between two events: the progress of messages, and the remaining time of timers.
 
-use super::logs::cell::{fitted_command, short_form};
+use super::logs::command_label::{fitted_command, short_form};
 use raftglass_raft::{Body, Message, ServerId, Term};
 use raftglass_sim::{Armed, Dials, InFlight, Micros, Setup, World};
 

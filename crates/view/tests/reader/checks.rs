@@ -312,7 +312,7 @@ impl Reader {
             step.can_continue() || step.diverged || matches!(step.content, StepContent::Question { .. });
         let waits_at_text = self.is_running()
             && self.player().is_some_and(|player| {
-                player.is_paused() && *player.script_player.state() != PlayerState::Broken
+                player.is_paused() && *player.script_player.state() != PlayerState::AtViolation
             });
         check(has_button || !waits_at_text, "there is no way forward")
     }

@@ -2,6 +2,7 @@
 
 use super::OpenRun;
 use crate::page::app::tools::RunEvent;
+use crate::page::common::tool_response::Response;
 use crate::page::stage::last_command::{CommandError, LastCommand};
 use raftglass_node::kv;
 use raftglass_raft::ServerId;
@@ -19,13 +20,15 @@ impl OpenRun {
         let command = text.to_string();
         self.last_command = match text.parse::<kv::Proposal>() {
             // Text that does not start like a client command may be a script line.
-            Err(kv::ParseError::UnknownVerb { .. }) if self.notify(RunEvent::Typed(input)) => {
-                // A failed line stays, so that it can be corrected.
-                if !self.tools.as_ref().is_some_and(|tools| tools.has_line_failed()) {
+            Err(error @ kv::ParseError::UnknownVerb { .. }) => match self.notify(RunEvent::Typed(input)) {
+                Response::Handled => {
                     self.clear_command_field(input);
+                    LastCommand::Nothing
                 }
-                LastCommand::Nothing
-            }
+                // The line stays, so that it can be corrected.
+                Response::LineFailed => LastCommand::Nothing,
+                _ => LastCommand::Failed(CommandError::Parse(error)),
+            },
             Err(error) => LastCommand::Failed(CommandError::Parse(error)),
             Ok(proposal) => {
                 // The conditions of a task refer to proposals, and a command may have a serial number of its own.
@@ -53,7 +56,7 @@ impl OpenRun {
 
     /// Reads the shown key on `server`, or else on the selected target server or through a client.
     pub(super) fn read(&mut self, server: Option<ServerId>) {
-        let key = self.tools.as_ref().map_or(DEFAULT_KEY, |tools| tools.service().0).to_owned();
+        let key = self.tools_status().shown_key.unwrap_or(DEFAULT_KEY).to_owned();
         let command = format!("get {key}");
         let action = match server.or(self.target) {
             Some(server) => Action::Read { server, key },
@@ -63,7 +66,7 @@ impl OpenRun {
     }
 
     fn send(&mut self, command: &str, action: Action) -> LastCommand {
-        if self.notify(RunEvent::BeforeActions(std::slice::from_ref(&action))) {
+        if self.notify(RunEvent::BeforeActions(std::slice::from_ref(&action))) == Response::Handled {
             return LastCommand::Nothing;
         }
         match self.try_act(action) {

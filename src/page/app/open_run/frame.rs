@@ -132,11 +132,11 @@ impl OpenRun {
             playback: self.playback,
             elapsed_ms,
             is_guided: self.is_guided(),
-            omits_staging: self.tools.as_ref().is_some_and(|tools| tools.is_staged()),
+            omits_staging: self.tools_status().is_staged,
             scene: self
                 .tools
                 .as_ref()
-                .and_then(|tools| tools.scene())
+                .and_then(|tools| tools.status().scene)
                 .filter(|scene| !self.panels_open && scene.phase != Phase::Detour),
             is_explained: self.reason().is_some(),
             is_replaced: self.wrong_answer().is_some(),
@@ -154,7 +154,7 @@ impl OpenRun {
             _ => None,
         };
         if let Some(painter) = &mut self.painter {
-            let scene = self.tools.as_ref().and_then(|tools| tools.scene());
+            let scene = self.tools.as_ref().and_then(|tools| tools.status().scene);
             painter.paint(&PaintInput {
                 motion: self.session.world(),
                 ring: &self.ring,

@@ -112,7 +112,7 @@ impl OpenRun {
             is_challenge: self.is_in_challenge(),
             is_playable: self.is_playable(),
             has_servers: !self.ring.servers.is_empty(),
-            has_card: self.reason().is_some() || self.tools.as_ref().is_some_and(|tools| tools.has_card()),
+            has_card: self.reason().is_some() || self.tools_status().has_card,
             ..Screen::EMPTY
         }
     }

@@ -27,7 +27,7 @@ impl OpenRun {
             return;
         }
         if status == STORAGE_FULL {
-            self.playback.playing &= self.tools.as_ref().is_some_and(|tools| tools.plays_to_next_text());
+            self.playback.playing &= self.tools_status().plays_to_next_text;
         }
         self.continues_unsaved = false;
         opening::unsaved_notice(&status).into_iter().for_each(|notice| self.on.emit(Msg::Notice(notice)));

@@ -23,14 +23,13 @@ pub(super) fn may_have_task(session: &PageSession) -> bool {
 
 impl OpenRun {
     pub fn needed_level(&self) -> Level {
-        let of_screen =
-            if self.shows_panels() || self.tools.as_ref().is_some_and(|tools| tools.needs_panels()) {
-                Level::Panels
-            } else if self.may_have_task {
-                Level::Lessons
-            } else {
-                Level::Stage
-            };
+        let of_screen = if self.shows_panels() || self.tools_status().needs_panels {
+            Level::Panels
+        } else if self.may_have_task {
+            Level::Lessons
+        } else {
+            Level::Stage
+        };
         self.deferred.iter().map(|msg| self.level_of_message(msg)).fold(of_screen, Level::max)
     }
 

@@ -4,6 +4,7 @@ use super::{BriefNotice, OpenRun, ShownReason};
 use crate::page::app::tools::{self, RunEvent};
 use crate::page::common::message::learn::TaskMsg;
 use crate::page::common::message::{Msg, Selection, ToolMsg};
+use crate::page::common::tool_response::Response;
 use crate::page::stage::action_bar::focus_command;
 use crate::page::stage::last_command::refusal_message;
 use crate::page::stage::narration::Request;
@@ -113,7 +114,7 @@ impl OpenRun {
 
     /// Forwards a message to the tools. Returns whether anything has changed.
     fn forward_to_tools(&mut self, msg: &ToolMsg) -> bool {
-        let changed = self.notify(RunEvent::Message(msg));
+        let changed = self.notify(RunEvent::Message(msg)) == Response::Changed;
         // After a button of its card, a task decides whether the run plays.
         self.resumes_after_card &= !matches!(
             msg,
@@ -128,7 +129,7 @@ impl OpenRun {
 
     /// Applies the user's actions, unless a lesson is waiting for one.
     fn act_for_user(&mut self, actions: &[Action]) {
-        if !self.notify(RunEvent::BeforeActions(actions)) {
+        if self.notify(RunEvent::BeforeActions(actions)) != Response::Handled {
             actions.iter().for_each(|action| self.act(action.clone()));
         }
     }
@@ -229,7 +230,7 @@ impl OpenRun {
     }
 
     fn handle_key(&mut self, command: Command) {
-        if self.notify(RunEvent::Key(command)) {
+        if self.notify(RunEvent::Key(command)) == Response::Handled {
             return;
         }
         match command {
@@ -247,7 +248,7 @@ impl OpenRun {
             Command::NextMessage => self.select_next_message(),
             Command::CommandLine => focus_command(),
             Command::Deselect if self.reason().is_some() => self.toggle_why(),
-            Command::Deselect if !self.notify(RunEvent::Escape) => {
+            Command::Deselect if self.notify(RunEvent::Escape) != Response::Handled => {
                 self.selection = Selection::Nothing;
             }
             key => {

@@ -183,7 +183,7 @@ impl Target {
             let _ = run::delete(&mut storage, &run);
         }
         let mut state = Opening::begin(storage, run, setup, Box::new(permit));
-        if let (Ok(Progress::Going(opening)), Length::Limited) = (&state, length)
+        if let (Ok(Progress::Replaying(opening)), Length::Limited) = (&state, length)
             && let Err(why) = opening.check_length()
         {
             state = Err(OpenError::Unreadable(why));
@@ -199,7 +199,7 @@ impl Target {
     ) -> Opened {
         loop {
             match state {
-                Ok(Progress::Going(opening)) => {
+                Ok(Progress::Replaying(opening)) => {
                     let (done, total) = opening.progress();
                     if !on_progress(done, total) {
                         return Opened::Stopped;

@@ -84,8 +84,8 @@ impl QuestionTask {
         let line = script_player.map(ScriptPlayer::line);
         self.view.step =
             line.and_then(|line| self.steps.partition_point(|start| *start <= line).checked_sub(1));
-        self.view.playback_ended =
-            broken || script_player.is_none_or(|script_player| *script_player.state() != PlayerState::Going);
+        self.view.playback_ended = broken
+            || script_player.is_none_or(|script_player| *script_player.state() != PlayerState::Running);
     }
 
     /// Requests the focus for the card's newest part: the result, the verdict, the number field or the

@@ -6,7 +6,7 @@ use crate::page::common::widgets::memoized_component::{Part, keyed_part, on_clic
 use raftglass_sim::LegOutcome;
 use raftglass_text::panels::clients as text;
 use raftglass_text::{self, CommandState};
-use raftglass_view::panels::clients::{CommandEntry, CommandPath, Delivery, EntryFate, WhyAsked};
+use raftglass_view::panels::clients::{CommandEntry, CommandPath, Delivery, DeliveryReason, EntryOutcome};
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
 
@@ -62,9 +62,9 @@ impl Part for CommandRow {
 /// the reply arrived.
 fn delivery(delivery: &Delivery, on: &Callback<Msg>) -> Html {
     let reason = match delivery.reason {
-        WhyAsked::First => symbol("", "", text::ASKED_FIRST.as_str()),
-        WhyAsked::SentOn => symbol("↪", "", text::SENT_ON.as_str()),
-        WhyAsked::Again => symbol("↻", "", text::ASKED_AGAIN.as_str()),
+        DeliveryReason::FirstGuess => symbol("", "", text::ASKED_FIRST.as_str()),
+        DeliveryReason::Redirect => symbol("↪", "", text::SENT_ON.as_str()),
+        DeliveryReason::Retry => symbol("↻", "", text::ASKED_AGAIN.as_str()),
     };
     let (reaction, replied) = match delivery.fate {
         LegOutcome::Asked => (symbol("…", "", raftglass_text::search::palette::ON_ITS_WAY.as_str()), false),
@@ -110,11 +110,11 @@ fn symbol(symbol: &'static str, class: &'static str, label: &str) -> Html {
 /// selects it.
 pub fn entry_badge(CommandEntry { id: entry, fate, holder }: CommandEntry, on: &Callback<Msg>) -> Html {
     let (class, symbol, label) = match fate {
-        EntryFate::Waits => ("waits", "…", text::COPY_WAITS),
-        EntryFate::Done => ("counts", "✓", text::COPY_DONE),
-        EntryFate::Suppressed => ("suppressed", "⊘", text::COPY_SUPPRESSED),
-        EntryFate::Again => ("again", "×2", text::COPY_AGAIN),
-        EntryFate::Gone => ("gone", "✗", text::COPY_GONE),
+        EntryOutcome::Uncommitted => ("waits", "…", text::COPY_WAITS),
+        EntryOutcome::Executed => ("counts", "✓", text::COPY_DONE),
+        EntryOutcome::Suppressed => ("suppressed", "⊘", text::COPY_SUPPRESSED),
+        EntryOutcome::ExecutedAgain => ("again", "×2", text::COPY_AGAIN),
+        EntryOutcome::Lost => ("gone", "✗", text::COPY_GONE),
     };
     let class = classes!("copy", "quiet", class);
     let title = format!("{}: {label}", raftglass_text::entry_id(entry));

@@ -3,7 +3,7 @@
 use crate::page::common::run_state::RunState;
 use crate::page::timeline::Timeline;
 use raftglass_run::{Pace, Refused};
-use raftglass_script::script::{Failure, PlayerState, Script, ScriptPlayer, Stage, WhyFailed};
+use raftglass_script::script::{DrivenCluster, Failure, PlayerState, Script, ScriptPlayer, WhyFailed};
 use raftglass_sim::{Action, Micros, Place, World};
 
 /// Executes script lines in the open run, frame by frame.
@@ -22,13 +22,13 @@ pub enum LineState {
     Failed(Failure),
 }
 
-/// The open run as the cluster that a script acts on (its [`Stage`]). An action in the past starts a branch.
-struct TimelineStage<'a, 'b> {
+/// The open run as the cluster that a script acts on (its [`DrivenCluster`]). An action in the past starts a branch.
+struct TimelineCluster<'a, 'b> {
     run: &'a mut RunState<'b>,
     timeline: &'a mut Timeline,
 }
 
-impl Stage for TimelineStage<'_, '_> {
+impl DrivenCluster for TimelineCluster<'_, '_> {
     fn world(&self) -> &World {
         self.run.session.world()
     }
@@ -48,8 +48,8 @@ impl Stage for TimelineStage<'_, '_> {
         self.run.session.wait_until(moment);
     }
 
-    fn holds_still(&self) -> bool {
-        self.run.session.holds_still() && !self.run.session.has_accepted_cause()
+    fn must_pause(&self) -> bool {
+        self.run.session.must_pause() && !self.run.session.has_accepted_cause()
     }
 }
 
@@ -104,10 +104,10 @@ impl LineRunner {
 
     fn run_until(&mut self, moment: Micros, run: &mut RunState, timeline: &mut Timeline) -> LineState {
         // Loop, because the player pauses once at the start of a line.
-        while self.player.watch(moment, &mut TimelineStage { run, timeline }) {}
+        while self.player.watch(moment, &mut TimelineCluster { run, timeline }) {}
         self.place = Place::of(run.session.world());
         match self.player.state() {
-            PlayerState::Going => LineState::Running,
+            PlayerState::Running => LineState::Running,
             PlayerState::Failed(failure) => LineState::Failed(failure.clone()),
             _ => LineState::Done,
         }

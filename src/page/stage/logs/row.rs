@@ -10,7 +10,8 @@ use raftglass_view::common::quorum::EntryPresence;
 use raftglass_view::common::server_names::Names;
 use raftglass_view::common::shape::Shape;
 use raftglass_view::common::views::{EntryState, LogView};
-use raftglass_view::stage::logs::cell::{self, Cell, GAP, KeyForms};
+use raftglass_view::stage::logs::cell::{self, Cell, GAP};
+use raftglass_view::stage::logs::command_label::{self, KeyForms};
 use raftglass_view::stage::logs::window::{ColumnKeys, Window};
 use std::ops::Range;
 use yew::{Html, html};
@@ -111,7 +112,7 @@ impl LogRow {
         Some(html! {
             <g {key} {class} id={input::element_id(view.id, index)} role="option"
                 aria-selected={if in_this_row { "true" } else { "false" }} data-index={index.0.to_string()} transform={format!("translate({x} {})", 1 + cell.band())}>
-                { shapes(&cell::shapes_in_row(view, index, window.is_leftmost(index), cell, &self.key_forms, &cell::short_form)) }
+                { shapes(&cell::shapes_in_row(view, index, window.is_leftmost(index), cell, &self.key_forms, &command_label::short_form)) }
                 <title>{ text::entry_title(index, entry.term, &text::command(&entry.payload), state) + &retry.unwrap_or_default() }</title>
             </g>
         })

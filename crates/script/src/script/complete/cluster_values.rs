@@ -1,6 +1,6 @@
 //! The cluster state from which autocompletion takes its example values.
 
-use crate::script::message::MessageName;
+use crate::script::syntax::message::MessageName;
 use raftglass_raft::Role;
 use raftglass_sim::{Setup, World};
 use std::collections::BTreeSet;

@@ -1,9 +1,9 @@
 //! Example values for autocompletion: common values, and values taken from the simulated cluster.
 
 use super::CompletionContext;
-use crate::script::line_error::Expected;
-use crate::script::quote;
-use crate::script::setup::value_of;
+use crate::script::syntax::line_error::Expected;
+use crate::script::syntax::quote;
+use crate::script::syntax::setup::value_of;
 
 /// Generates example values for autocompletion at one position in a script line.
 pub(super) struct Examples<'a> {

@@ -1,5 +1,5 @@
 use super::*;
-use crate::script::line_error::FoundText;
+use crate::script::syntax::line_error::FoundText;
 use crate::script::{LineError, Script, run};
 use proptest::prelude::*;
 

@@ -80,7 +80,7 @@ impl Player {
                 StepContent::Difference(last_texts.map(|line| text_of(lines, line)).collect())
             }
             _ if self.start.is_replay() => StepContent::Note(challenges::REPLAYING.to_string()),
-            PlayerState::Speaks(range) => StepContent::Note(prose(lines, range)),
+            PlayerState::AtNote(range) => StepContent::Note(prose(lines, range)),
             PlayerState::Done if self.keeps_card() => StepContent::End(self.summary()),
             _ => self.lasting_content(),
         }
@@ -147,7 +147,8 @@ impl Player {
 
     /// Returns whether the script plays towards its next text. An open question holds its step meanwhile.
     fn is_between_steps(&self) -> bool {
-        let is_playing = matches!(self.script_player.state(), PlayerState::Going | PlayerState::Broken);
+        let is_playing =
+            matches!(self.script_player.state(), PlayerState::Running | PlayerState::AtViolation);
         self.keeps_card() && is_playing && self.lesson_state.unanswered.is_none()
     }
 

@@ -63,25 +63,25 @@ impl LessonState {
     /// Updates the state with the note, question or prompt at which the script has paused.
     pub fn update(&mut self, script_player: &ScriptPlayer, world: &World) {
         let (state, lines) = (script_player.state(), script_player.lines());
-        if *state != PlayerState::Going {
+        if *state != PlayerState::Running {
             self.judge(script_player);
         }
         (self.text_line, self.prompt) = match state {
-            PlayerState::Speaks(range) => {
+            PlayerState::AtNote(range) => {
                 (self.unanswered, self.paragraph) = (None, prose(lines, range));
                 (range.start, None)
             }
-            PlayerState::Asks { question, answers } => {
+            PlayerState::AtQuestion { question, answers } => {
                 self.unanswered = Some((*question, answers.clone()));
                 (*question, None)
             }
-            PlayerState::Prompts(line) => {
+            PlayerState::AtPrompt(line) => {
                 let action = PromptedAction::at(lines, *line, world);
                 (*line, Some(Prompt { text: text_of(lines, *line), is_action: action.is_some(), action }))
             }
             _ => return,
         };
-        if !matches!(state, PlayerState::Speaks(_)) && !follows_note(lines, self.text_line) {
+        if !matches!(state, PlayerState::AtNote(_)) && !follows_note(lines, self.text_line) {
             self.paragraph.clear();
         }
     }
@@ -117,7 +117,8 @@ impl LessonState {
 
     /// Clears the verdict on the last answer when the reader continues from a text.
     pub fn clear_verdict(&mut self, state: &PlayerState) {
-        if matches!(state, PlayerState::Speaks(_) | PlayerState::Asks { .. } | PlayerState::Prompts(_)) {
+        if matches!(state, PlayerState::AtNote(_) | PlayerState::AtQuestion { .. } | PlayerState::AtPrompt(_))
+        {
             self.verdict = None;
         }
     }
@@ -183,7 +184,7 @@ impl Player {
     /// Chooses the answer on this line. Returns `false` if it does not belong to the open question.
     pub fn answer(&mut self, line: usize, session: &Session<impl Storage>) -> bool {
         let chosen = self.lesson_state.choose(self.script_player.lines(), line);
-        let was_waiting = chosen && matches!(self.script_player.state(), PlayerState::Asks { .. });
+        let was_waiting = chosen && matches!(self.script_player.state(), PlayerState::AtQuestion { .. });
         if was_waiting {
             self.script_player.resume();
         }
@@ -225,7 +226,7 @@ impl Player {
 
     /// Returns the line of the stored answer to the question at which the script waits.
     fn stored_answer(&self) -> Option<usize> {
-        let PlayerState::Asks { question, answers } = self.script_player.state() else { return None };
+        let PlayerState::AtQuestion { question, answers } = self.script_player.state() else { return None };
         let lines = self.script_player.lines();
         let choice = self.stored_choice(question + 1)?;
         answer_lines(lines, answers.clone()).nth(choice.checked_sub(1)?)

@@ -54,7 +54,7 @@ impl Player {
             // A lesson explains its violations itself. The frame's last event may cause one, which the script
             // detects in the next frame.
             run.session.ignore_past_violations();
-            if *self.script_player.state() == PlayerState::Broken {
+            if *self.script_player.state() == PlayerState::AtViolation {
                 self.script_player.resume();
             }
         }
@@ -73,7 +73,7 @@ impl Player {
     fn fast_forward(&mut self, run: &mut TaskRun<impl Platform>) {
         let ScriptStart { at, until, autoplay, .. } = self.start;
         let is_at_line = |script_player: &ScriptPlayer, line| {
-            script_player.line() >= line && *script_player.state() == PlayerState::Going
+            script_player.line() >= line && *script_player.state() == PlayerState::Running
         };
         let is_at_target = |script_player: &ScriptPlayer| {
             script_player.is_over() || until.is_some_and(|line| is_at_line(script_player, line))
@@ -121,7 +121,7 @@ impl Player {
     }
 
     fn clear_reached_targets(&mut self) {
-        let is_at_text = self.is_paused() && *self.script_player.state() != PlayerState::Broken;
+        let is_at_text = self.is_paused() && *self.script_player.state() != PlayerState::AtViolation;
         if self.is_over() || is_at_text && self.step().0 >= self.target_step {
             self.target_step = 0;
         }
@@ -220,7 +220,7 @@ impl Player {
 
     /// Skips the pause at a note that is shown together with what follows: a prompt, or the end of a lesson.
     fn skip_joined_pause(&mut self, session: &mut Session<impl Storage>) {
-        let PlayerState::Speaks(note) = self.script_player.state() else { return };
+        let PlayerState::AtNote(note) = self.script_player.state() else { return };
         let lines = self.script_player.lines();
         self.lesson_state.update(&self.script_player, session.world());
         // A verdict, a note and a prompt would be too much at once.

@@ -10,24 +10,24 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The outcome of a log entry that holds a client's command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum EntryFate {
+pub enum EntryOutcome {
     /// The entry is in a server's log, but not committed yet.
-    Waits,
+    Uncommitted,
     /// Committed as the first entry with its serial number, and executed.
-    Done,
+    Executed,
     /// Committed but not executed: the duplicate table has its serial number, or a later one of its client (§8).
     Suppressed,
     /// Committed and executed a second time, because there is no duplicate table.
-    Again,
+    ExecutedAgain,
     /// The entry is in no log, or it conflicts with a committed entry.
-    Gone,
+    Lost,
 }
 
 /// A log entry with a client's command. Retries can put one command into several entries.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct CommandEntry {
     pub id: EntryId,
-    pub fate: EntryFate,
+    pub fate: EntryOutcome,
     /// A server whose log has the entry.
     pub holder: Option<ServerId>,
 }
@@ -36,7 +36,7 @@ pub struct CommandEntry {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Delivery {
     pub server: ServerId,
-    pub reason: WhyAsked,
+    pub reason: DeliveryReason,
     pub fate: LegOutcome,
     /// Whether the client received the reply; `None` while it is still waiting.
     pub reply_received: Option<bool>,
@@ -45,13 +45,13 @@ pub struct Delivery {
 
 /// The reason why a client sent a command to a particular server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum WhyAsked {
+pub enum DeliveryReason {
     /// The client's first guess at the leader.
-    First,
+    FirstGuess,
     /// A redirect by another server.
-    SentOn,
+    Redirect,
     /// A retry after a timeout.
-    Again,
+    Retry,
 }
 
 /// The history of a client's command: its deliveries to servers and its outcome.
@@ -98,15 +98,15 @@ impl<'a> CommandEntries<'a> {
         let fate = if is_committed(self.world, entry) {
             self.committed_fate(tag, entry)
         } else if holder.is_none() || superseded_at(self.world, entry).is_some() {
-            EntryFate::Gone
+            EntryOutcome::Lost
         } else {
-            EntryFate::Waits
+            EntryOutcome::Uncommitted
         };
         CommandEntry { id: entry, fate, holder }
     }
 
-    fn committed_fate(&self, tag: Option<RequestTag>, entry: EntryId) -> EntryFate {
-        let Some(tag) = tag else { return EntryFate::Done };
+    fn committed_fate(&self, tag: Option<RequestTag>, entry: EntryId) -> EntryOutcome {
+        let Some(tag) = tag else { return EntryOutcome::Executed };
         let before = |tag: RequestTag| {
             let entries = self.committed.get(&tag).into_iter().flatten();
             entries.map(|one| one.index).any(|index| index < entry.index)
@@ -115,9 +115,9 @@ impl<'a> CommandEntries<'a> {
         // An entry that follows a later serial number of its client is stale.
         let is_duplicate = self.committed.range(tag..=last_of_client).any(|(tag, _)| before(*tag));
         match (is_duplicate, self.world.setup().clients.duplicate_table) {
-            (true, true) => EntryFate::Suppressed,
-            (true, false) if before(tag) => EntryFate::Again,
-            _ => EntryFate::Done,
+            (true, true) => EntryOutcome::Suppressed,
+            (true, false) if before(tag) => EntryOutcome::ExecutedAgain,
+            _ => EntryOutcome::Executed,
         }
     }
 
@@ -153,9 +153,9 @@ impl<'a> CommandEntries<'a> {
         let leg = journey.legs.get(number)?;
         let before = number.checked_sub(1).and_then(|before| journey.legs.get(before));
         let reason = match before {
-            None if leg.attempt == 1 && journey.omitted == 0 => WhyAsked::First,
-            Some(before) if before.attempt == leg.attempt => WhyAsked::SentOn,
-            _ => WhyAsked::Again,
+            None if leg.attempt == 1 && journey.omitted == 0 => DeliveryReason::FirstGuess,
+            Some(before) if before.attempt == leg.attempt => DeliveryReason::Redirect,
+            _ => DeliveryReason::Retry,
         };
         // A client ignores replies once it has asked the next server or has stopped waiting.
         let abandoned = journey.end.is_some() || number + 1 < journey.legs.len();

@@ -80,7 +80,7 @@ impl EntryDetail {
 mod tests {
     use super::*;
     use crate::common::views;
-    use crate::panels::clients::{Clients, EntryFate};
+    use crate::panels::clients::{Clients, EntryOutcome};
     use raftglass_script::script::{Script, run};
     use raftglass_sim::{Action, Micros, Place, ReplayEnd, Setup};
 
@@ -165,8 +165,8 @@ mod tests {
             let request = requests.iter().find(|one| one.sentence.starts_with(command)).expect("a request");
             (request.sentence.contains("waiting for a majority"), request.entry.fate)
         };
-        assert_eq!(["set x 7", "set z 9", "incr x"].map(status), [(false, EntryFate::Gone); 3]);
-        assert_eq!(status("del y"), (true, EntryFate::Waits));
+        assert_eq!(["set x 7", "set z 9", "incr x"].map(status), [(false, EntryOutcome::Lost); 3]);
+        assert_eq!(status("del y"), (true, EntryOutcome::Uncommitted));
     }
 
     #[test]

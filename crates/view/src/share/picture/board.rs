@@ -6,7 +6,7 @@ use super::{disks, svg};
 use crate::common::shape::Shape;
 use crate::learn::scene::Scene;
 use crate::stage::board::{Board, Layout, Plan, Table};
-use crate::stage::logs::cell::{KeyForms, short_form};
+use crate::stage::logs::command_label::{KeyForms, short_form};
 use crate::stage::logs::window::Window;
 use crate::stage::reason::Reason;
 use raftglass_raft::Index;

@@ -1,6 +1,6 @@
 //! The commands in a picture's cells, at a cost that does not depend on the part of a command that is not drawn.
 
-use crate::stage::logs::cell::short_form;
+use crate::stage::logs::command_label::short_form;
 use raftglass_raft::Payload;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -41,7 +41,8 @@ fn clipped(payload: &Payload) -> String {
 mod tests {
     use super::*;
     use crate::common::views::LogView;
-    use crate::stage::logs::cell::{Cell, KeyForms, LETTER, ShortForm, shapes_in_row};
+    use crate::stage::logs::cell::{Cell, LETTER, shapes_in_row};
+    use crate::stage::logs::command_label::{KeyForms, ShortForm};
     use crate::stage::logs::window::Window;
     use raftglass_raft::Index;
     use raftglass_script::script::{Script, run};

@@ -10,6 +10,7 @@ use crate::learn::scene::Scene;
 use crate::stage::board::Plan;
 use crate::stage::geometry::Ring;
 use crate::stage::logs::cell::{self, Cell};
+use crate::stage::logs::command_label;
 use crate::stage::logs::indexes;
 use crate::stage::logs::window::{COLUMN, Window};
 use crate::stage::moving::{Cargo, WHOLE};
@@ -247,7 +248,9 @@ fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
     let roomy = (MAX_LOGS_WIDTH as u64 / last.max(1)).min(COLUMN as u64) as i32;
     let column = entries
         .filter(|_| !size.has_only_term)
-        .map(|entry| size.column_for(cell::letters(&entry.payload).min(MAX_LETTERS), entry.term) as i32)
+        .map(|entry| {
+            size.column_for(command_label::letters(&entry.payload).min(MAX_LETTERS), entry.term) as i32
+        })
         .fold(MIN_COLUMN.max(index_width).max(roomy), i32::max);
     // nextIndex and the marks of a reason may be beyond the last entry.
     let spare = i32::from(scene.details.contains(&Detail::NextIndex) || reason.is_some());
@@ -264,7 +267,7 @@ fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
     }
     let first = *newest(column).start();
     let window = Window { first, columns: columns as u64, cut: 0.0, column: cell.column };
-    let keys = cell::KeyForms::of(logs, &window, cell, &cell::short_form);
+    let keys = command_label::KeyForms::of(logs, &window, cell, &command_label::short_form);
     for (number, index) in (0..columns).zip(first..) {
         let x = f64::from(NAMES_WIDTH + number * column);
         svg::log_column(
@@ -272,7 +275,7 @@ fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
             number == 0,
             x,
             cell,
-            (&keys, &cell::short_form),
+            (&keys, &command_label::short_form),
             rows(),
             &mut |class, part| {
                 let _ = write!(svg, "<g class=\"{class}\">{part}</g>");

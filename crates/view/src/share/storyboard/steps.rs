@@ -37,9 +37,9 @@ pub async fn of(script: &Script, end: usize, pause: &mut impl Pause) -> Option<V
         player.step(&mut world);
         let number = steps.last().map_or(0, |step| step.number);
         let (number, lines, prompt) = match player.state() {
-            PlayerState::Speaks(lines) => (number + 1, lines.clone(), None),
-            PlayerState::Asks { question, answers } => (number + 1, *question..answers.end, None),
-            PlayerState::Prompts(line) => (number, *line..*line, Some(text(script, *line..line + 1))),
+            PlayerState::AtNote(lines) => (number + 1, lines.clone(), None),
+            PlayerState::AtQuestion { question, answers } => (number + 1, *question..answers.end, None),
+            PlayerState::AtPrompt(line) => (number, *line..*line, Some(text(script, *line..line + 1))),
             _ => continue,
         };
         if prompt.is_some()

@@ -3,7 +3,7 @@
 use super::Board;
 use crate::common::views::{self, LogView, RoleView};
 use crate::learn::scene::Scene;
-use crate::stage::logs::cell;
+use crate::stage::logs::command_label;
 use raftglass_raft::{Index, Term};
 use raftglass_script::script::{Concept, Detail, Line, PlayerState, Script, ScriptPlayer};
 use raftglass_sim::World;
@@ -98,8 +98,8 @@ impl Plan {
             self.make_room_for_entries(world);
             self.make_room_for_messages(world);
             let line = match player.state() {
-                PlayerState::Speaks(lines) => lines.start,
-                PlayerState::Asks { question: line, .. } | PlayerState::Prompts(line) => *line,
+                PlayerState::AtNote(lines) => lines.start,
+                PlayerState::AtQuestion { question: line, .. } | PlayerState::AtPrompt(line) => *line,
                 _ => continue,
             };
             self.make_room_for_scene(world, &Scene::at(&script.lines, line, "", world));
@@ -116,7 +116,7 @@ impl Plan {
             if let Some(letters) = &mut self.letters {
                 let newest = log.iter_from(Index(last.0.saturating_sub(SAMPLE_ENTRIES).max(1)));
                 *letters = newest
-                    .map(|(_, entry)| cell::letters(&entry.payload))
+                    .map(|(_, entry)| command_label::letters(&entry.payload))
                     .fold(*letters, usize::max)
                     .min(MAX_LETTERS);
             }

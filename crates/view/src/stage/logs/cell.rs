@@ -1,6 +1,6 @@
 //! The cell of a log entry: its command, and its part of the band that names its term.
 
-use super::window::Window;
+use super::command_label::{KeyForms, ShortForm, label_in_cell, short_form};
 use crate::common::shape::Shape;
 use crate::common::views::{EntryState, LogView, term_colour};
 use raftglass_raft::{Entry, Index, Payload, Term};
@@ -59,7 +59,7 @@ impl Cell {
     }
 
     /// Returns the width that the term takes from an entry's box, if it `names_term`. The command keeps some room.
-    fn head(&self, entry: &Entry, names_term: bool) -> i32 {
+    pub(super) fn head(&self, entry: &Entry, names_term: bool) -> i32 {
         if !names_term || self.has_only_term || self.band() > 0 {
             return 0;
         }
@@ -70,7 +70,7 @@ impl Cell {
     }
 
     /// Returns the number of digits that fit into a box beside a term of `head` pixels.
-    fn letters_beside(&self, head: i32) -> usize {
+    pub(super) fn letters_beside(&self, head: i32) -> usize {
         ((f64::from(self.column as i32 - GAP - head) - PADDING) / self.letter) as usize
     }
 
@@ -88,148 +88,6 @@ impl Cell {
             .find(fits)
             .unwrap_or_else(|| term.to_string())
     }
-}
-
-/// Returns an entry's whole command as the logs write it, such as `x=5`.
-#[must_use]
-pub fn short_form(payload: &Payload) -> String {
-    text::command_in_short(payload, usize::MAX)
-}
-
-/// [`short_form`], or a faster function with the same labels. That one reads the whole command, however long it is.
-pub type ShortForm<'a> = &'a dyn Fn(&Payload) -> String;
-
-/// Returns the display width of an entry's command in the logs panel, in characters.
-#[must_use]
-pub fn letters(payload: &Payload) -> usize {
-    let command = short_form(payload);
-    // In a wide font, the estimate's error adds up to a character.
-    command_width(&command) + usize::from(command.len() > 6)
-}
-
-/// Estimates the width of a command in digits. The widest letters count one and a half.
-fn command_width(command: &str) -> usize {
-    // It is not bold, and its hyphen is narrow.
-    if command == "no-op" {
-        return 4;
-    }
-    let wide_letters = command.chars().filter(|letter| matches!(letter, 'm' | 'w' | 'A'..='Z' | '…' | '→'));
-    text::display_width(command) + wide_letters.count() / 2
-}
-
-/// Returns whether a command is at most `max_width` digits wide, without measuring a long one.
-fn fits(command: &str, max_width: usize) -> bool {
-    // A character has at most four bytes.
-    command.len() / 4 <= max_width && command_width(command) <= max_width
-}
-
-/// Abbreviates the [short form](short_form) of a command to the width of `max_width` digits.
-#[must_use]
-pub fn fitted_command(command: &str, max_width: usize) -> String {
-    let mut forms = (1..=max_width + 1).rev().map(|length| text::cut_to_width(command.to_owned(), length));
-    forms.find(|command| fits(command, max_width)).unwrap_or_default()
-}
-
-/// The abbreviation of each key in one table, such as `gre…=`: the longest that fits all cells that need one.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct KeyForms {
-    /// The abbreviated keys, each with the number of letters that it keeps.
-    shortened: Vec<(String, usize)>,
-}
-
-impl KeyForms {
-    #[must_use]
-    pub fn of(logs: &[LogView], window: &Window, cell: Cell, short_form: ShortForm) -> KeyForms {
-        let mut forms = KeyForms::default();
-        for view in logs {
-            for index in (window.first..window.first + window.columns).map(Index) {
-                let Some(entry) = view.log.get(index) else { continue };
-                let is_first =
-                    window.is_leftmost(index) || view.log.term_at(index.previous()) != Some(entry.term);
-                let head = cell.head(entry, is_first || view.conflicts(index));
-                forms.make_room(&short_form(&entry.payload), cell.letters_beside(head));
-            }
-        }
-        forms
-    }
-
-    /// Shortens the abbreviation of a write's key as far as a cell of `max_width` needs it.
-    fn make_room(&mut self, command: &str, max_width: usize) {
-        let Some((key, value)) = key_and_value(command) else { return };
-        let (KeyPart::Letters(letters), _) = fit_write(key, value, max_width) else { return };
-        match self.shortened.iter_mut().find(|(other, _)| other == key) {
-            Some((_, kept)) => *kept = letters.min(*kept),
-            None => self.shortened.push((key.to_owned(), letters)),
-        }
-    }
-
-    /// Returns the number of letters in the table's abbreviation of `key`, if it has one.
-    fn letters(&self, key: &str) -> Option<usize> {
-        self.shortened.iter().find(|(other, _)| other == key).map(|(_, letters)| *letters)
-    }
-}
-
-/// The part of a write's key that its cell shows.
-#[derive(Clone, Copy)]
-enum KeyPart {
-    Whole,
-    /// The first letters, and an ellipsis.
-    Letters(usize),
-    Nothing,
-}
-
-impl KeyPart {
-    fn label(self, key: &str, value: &str) -> String {
-        match self {
-            KeyPart::Whole => format!("{key}={value}"),
-            KeyPart::Letters(letters) => format!("{}={value}", abbreviation(key, letters)),
-            KeyPart::Nothing => value.to_owned(),
-        }
-    }
-}
-
-fn key_and_value(command: &str) -> Option<(&str, &str)> {
-    if command.starts_with('“') { None } else { command.split_once('=') }
-}
-
-fn abbreviation(text: &str, letters: usize) -> String {
-    text.chars().take(letters).chain(['…']).collect()
-}
-
-/// Returns the parts of a write's key and value that fit into `max_width`. The value is empty if nothing fits.
-fn fit_write(key: &str, value: &str, max_width: usize) -> (KeyPart, String) {
-    let fits = |part: KeyPart, value: &str| fits(&part.label(key, value), max_width);
-    let lengths = (1..max_width).rev();
-
-    // The value tells a write from the others, so it stays whole even if the key has to go.
-    let abbreviations = lengths.clone().map(KeyPart::Letters);
-    for part in [KeyPart::Whole].into_iter().chain(abbreviations).chain([KeyPart::Nothing]) {
-        if fits(part, value) {
-            return (part, value.to_owned());
-        }
-    }
-    // A value that is cut anyway keeps its key, unless the cell is too narrow for a letter of each.
-    for parts in [&[KeyPart::Whole, KeyPart::Letters(1)][..], &[KeyPart::Nothing]] {
-        for start in lengths.clone().map(|letters| abbreviation(value, letters)) {
-            if let Some(part) = parts.iter().find(|part| fits(**part, &start)) {
-                return (*part, start);
-            }
-        }
-    }
-    (KeyPart::Nothing, String::new())
-}
-
-/// Like [`fitted_command`], but a write is shortened by [`fit_write`], with the table's abbreviation of its key.
-fn label_in_cell(whole: String, max_width: usize, keys: &KeyForms) -> String {
-    if fits(&whole, max_width) {
-        return whole;
-    }
-    let Some((key, value)) = key_and_value(&whole) else { return fitted_command(&whole, max_width) };
-    let (mut part, value) = fit_write(key, value, max_width);
-    if let (KeyPart::Letters(own), Some(shared)) = (part, keys.letters(key)) {
-        part = KeyPart::Letters(own.min(shared));
-    }
-    part.label(key, &value)
 }
 
 /// Returns an entry's CSS classes: its durability, its term colour, whether it conflicts with the leader's
@@ -340,142 +198,4 @@ fn draw(
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn entry(term: u64, command: &str) -> Entry {
-        Entry { term: Term(term), payload: Payload::Command(command.as_bytes().into()) }
-    }
-
-    /// Returns each drawn text with its left x, right x and baseline.
-    fn words(entry: &Entry, cell: Cell) -> Vec<(String, f64, f64, i32)> {
-        let drawn = shapes(entry, false, cell);
-        let words = drawn.into_iter().filter_map(|shape| match shape {
-            Shape::Words { at: (x, y), words, .. } => {
-                let half = text::display_width(&words) as f64 * cell.letter / 2.0;
-                Some((words, f64::from(x) - half, f64::from(x) + half, y))
-            }
-            _ => None,
-        });
-        words.collect()
-    }
-
-    #[test]
-    fn term_and_command_stay_apart_and_in_their_cell() {
-        let commands =
-            ["set k1 11", "set abcdefghijkl 123456789", "set 名字 张三", "incr x", "a", "", "cas x 5 6"];
-        for height in [14, 18, 22, 30, 34] {
-            for column in [22.0, 38.0, 49.0, 56.0, 65.0, 72.0, 120.0] {
-                for letter in [LETTER, 9.2, 12.1] {
-                    let cell = Cell { column, height, letter, has_term: true, has_only_term: false };
-                    for (term, command) in
-                        [1, 12, 345].into_iter().flat_map(|term| commands.map(|command| (term, command)))
-                    {
-                        let found = words(&entry(term, command), cell);
-                        let context = format!("{term} {command} in {cell:?}: {found:?}");
-                        if let [(_, _, end, first), (_, begin, last, second)] = &found[..] {
-                            assert!(end <= begin || second - first > 10, "{context}");
-                            assert!(*begin >= 0.0 && *last <= column - f64::from(GAP) + 1.0, "{context}");
-                        }
-                    }
-                }
-            }
-        }
-    }
-
-    #[test]
-    fn the_term_is_labelled_as_far_as_there_is_room() {
-        let label = |column, height| {
-            words(
-                &entry(2, "set x 1"),
-                Cell { column, height, letter: LETTER, has_term: true, has_only_term: false },
-            )[0]
-            .0
-            .clone()
-        };
-        assert_eq!(
-            [label(56.0, 34), label(56.0, 22), label(30.0, 34), label(18.0, 34)],
-            ["term 2", "T2", "T2", "2"]
-        );
-    }
-
-    #[test]
-    fn a_narrow_cell_shows_a_word_rather_than_its_key() {
-        let cell = Cell { column: 52.0, height: 34, letter: LETTER, has_term: true, has_only_term: false };
-        let shown = |command| words(&entry(1, command), cell)[1].0.clone();
-        assert_eq!(
-            ["set x pear", "set x banana", "set x mango", "set y banana", "set x 123456"].map(shown),
-            ["x=pear", "banana", "mango", "banana", "123456"]
-        );
-        assert_eq!(
-            ["set greeting hi", "set greeting hello", "set k 123456789", "set key 123456789"].map(shown),
-            ["gr…=hi", "hello", "k=123…", "key=1…"]
-        );
-    }
-
-    /// Returns the labels in the rows of S1 and of S3, which lacks the last of the `writes`.
-    fn rows(writes: &[&str], column: f64, height: i32) -> [Vec<String>; 2] {
-        let mut lines: Vec<_> = writes.iter().map(|write| format!("propose S1 \"set {write}\"")).collect();
-        lines.insert(writes.len() - 1, "wait 99ms\ncrash S3".to_owned());
-        let script = format!("servers=3 noop=off\nelect S1\n{}\nwait 99ms", lines.join("\n"));
-        let world = crate::stage::reason::tests::world(&script);
-        let logs: Vec<_> = world.servers().map(|server| LogView::new(server, &world, None)).collect();
-        let cell = Cell { column, height, letter: LETTER, has_term: true, has_only_term: false };
-        let columns = writes.len() as u64;
-        let keys = KeyForms::of(&logs, &Window { first: 1, columns, cut: 0.0, column }, cell, &short_form);
-        [&logs[0], &logs[2]].map(|view| {
-            let shapes = (1..=columns)
-                .flat_map(|index| shapes_in_row(view, Index(index), index == 1, cell, &keys, &short_form));
-            let command = |shape| match shape {
-                Shape::Words { class: "entry-command", words, .. } => Some(words),
-                _ => None,
-            };
-            shapes.filter_map(command).collect()
-        })
-    }
-
-    #[test]
-    fn a_long_value_takes_no_key_from_another_cell() {
-        let [row, _] =
-            rows(&["x 1", "y 2", "x banana", "x distributed", "name 3", "name Al", "name Alice"], 52.0, 34);
-        assert_eq!(row, ["x=1", "y=2", "banana", "x=dis…", "name=3", "n…=Al", "Alice"]);
-    }
-
-    #[test]
-    fn an_abbreviated_key_has_one_form_in_a_table() {
-        for (column, height, last, expected) in [
-            (135.0, 34, "greeting welcome", ["greeting=hello", "x=1", "greeting=welcome"]),
-            (98.0, 34, "greeting welcome", ["gr…=hello", "x=1", "gr…=welcome"]),
-            // The first cell of a low row also has its term.
-            (98.0, 22, "greeting welcome", ["gr…=hello", "x=1", "gr…=welcome"]),
-            (70.0, 34, "greeting welcome", ["g…=hello", "x=1", "welcome"]),
-            (98.0, 34, "greeting congratulations", ["g…=hello", "x=1", "g…=congrat…"]),
-        ] {
-            let [full, shorter] = rows(&["greeting hello", "x 1", last], column, height);
-            assert_eq!(full, expected);
-            assert_eq!(shorter, expected[..2]);
-        }
-    }
-
-    #[test]
-    fn a_cell_with_room_for_one_thing_shows_the_same_kind_as_its_neighbours() {
-        for (has_only_term, expected) in [(false, "j"), (true, "6")] {
-            let cell = Cell { column: 20.0, height: 21, letter: LETTER, has_term: true, has_only_term };
-            let shown: Vec<_> = words(&entry(6, "j"), cell).into_iter().map(|(text, ..)| text).collect();
-            assert_eq!(shown, [expected]);
-        }
-    }
-
-    #[test]
-    fn column_sized_for_a_command_shows_it_in_full() {
-        for (height, command) in
-            [(22, "set k1 11"), (30, "set k1 11"), (22, "set counter 100"), (30, "set 名字 张三")]
-        {
-            let one = entry(7, command);
-            let cell = Cell { column: 0.0, height, letter: LETTER, has_term: true, has_only_term: false };
-            let column = cell.column_for(letters(&one.payload), one.term);
-            let shown = words(&one, Cell { column, ..cell });
-            assert_eq!(shown[1].0, text::command_in_short(&one.payload, usize::MAX), "{height}");
-        }
-    }
-}
+mod tests;

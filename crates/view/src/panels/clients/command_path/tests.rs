@@ -25,7 +25,7 @@ fn id(number: u8) -> ServerId {
 }
 
 /// A delivery's server and reason, and the index and fate of its entry.
-type Summary = (u8, WhyAsked, Option<(u64, EntryFate)>);
+type Summary = (u8, DeliveryReason, Option<(u64, EntryOutcome)>);
 
 fn summary(path: &CommandPath) -> Vec<Summary> {
     let entry = |one: &Delivery| one.entry.map(|entry| (entry.id.index.0, entry.fate));
@@ -39,8 +39,8 @@ fn duplicate_entry_is_executed_once() {
     let known = |number: u8, reason, index, fate| (number, reason, Some((index, fate)));
     let with_entry: Vec<_> = summary(path).into_iter().filter(|(.., entry)| entry.is_some()).collect();
     let second = path.deliveries.last().expect("the command was delivered");
-    assert_eq!(with_entry.first(), Some(&known(1, WhyAsked::SentOn, 2, EntryFate::Done)));
-    assert_eq!(with_entry.last(), Some(&known(2, second.reason, 4, EntryFate::Suppressed)));
+    assert_eq!(with_entry.first(), Some(&known(1, DeliveryReason::Redirect, 2, EntryOutcome::Executed)));
+    assert_eq!(with_entry.last(), Some(&known(2, second.reason, 4, EntryOutcome::Suppressed)));
     assert_eq!(path.state, CommandState::Done);
     assert!(path.outcome.ends_with(": 1"), "{}", path.outcome);
     assert!(path.repeated.as_ref().is_some_and(|text| text.contains("2 times in the log, executed once")));
@@ -54,8 +54,8 @@ fn duplicate_entry_is_executed_once() {
 fn duplicate_entry_is_executed_twice_without_duplicate_table() {
     let paths = paths(&world(TWICE));
     let [path] = &paths[..] else { panic!("{paths:?}") };
-    let fates: Vec<EntryFate> = path.deliveries.iter().filter_map(|one| Some(one.entry?.fate)).collect();
-    assert_eq!(fates, [EntryFate::Done, EntryFate::Again]);
+    let fates: Vec<EntryOutcome> = path.deliveries.iter().filter_map(|one| Some(one.entry?.fate)).collect();
+    assert_eq!(fates, [EntryOutcome::Executed, EntryOutcome::ExecutedAgain]);
     assert!(path.repeated.as_ref().is_some_and(|text| text.contains("executed 2 times")));
 }
 
@@ -65,7 +65,10 @@ fn follower_redirects_to_the_leader() {
     let [_, second] = &paths[..] else { panic!("{paths:?}") };
     assert_eq!(
         summary(second),
-        [(1, WhyAsked::First, None), (2, WhyAsked::SentOn, Some((4, EntryFate::Done)))],
+        [
+            (1, DeliveryReason::FirstGuess, None),
+            (2, DeliveryReason::Redirect, Some((4, EntryOutcome::Executed)))
+        ],
         "S1 ↪ S2 ✓"
     );
     let Delivery { fate, reply_received, .. } = second.deliveries[0];
@@ -90,7 +93,7 @@ fn reports_in_flight_lost_and_replaced_commands() {
         path.deliveries.iter().all(|one| (one.fate, one.reply_received) == (LegOutcome::Lost, Some(false)))
     );
     assert_eq!((path.state, path.deliveries.len()), (CommandState::Unknown, 20));
-    assert!(path.deliveries[1..].iter().all(|one| one.reason == WhyAsked::Again));
+    assert!(path.deliveries[1..].iter().all(|one| one.reason == DeliveryReason::Retry));
 
     // Only S1 has the entry, and another entry is then committed at its index.
     let cut = format!("{prelude}partition S1 | S2 S3\nask c1 \"incr x\"\nwait until S1 durable 2\n");
@@ -98,9 +101,9 @@ fn reports_in_flight_lost_and_replaced_commands() {
     let entry = |world: &World| {
         paths(world)[0].deliveries.iter().find_map(|one| one.entry).expect("S1 appended the command")
     };
-    assert_eq!((entry(&waiting).fate, entry(&waiting).holder), (EntryFate::Waits, Some(id(1))));
+    assert_eq!((entry(&waiting).fate, entry(&waiting).holder), (EntryOutcome::Uncommitted, Some(id(1))));
     let replaced = world(&format!("{cut}elect S2\nwait until S2 commit 2\nheal-all\nwait 1s"));
-    assert_eq!(entry(&replaced).fate, EntryFate::Gone);
+    assert_eq!(entry(&replaced).fate, EntryOutcome::Lost);
 }
 
 #[test]
@@ -109,7 +112,7 @@ fn manually_tagged_commands_are_deduplicated() {
     let line = "propose S1 \"c7#1 incr x\"\nwait 100ms\n";
     let world = world(&format!("{prelude}{line}{line}propose S1 \"incr x\"\nwait 100ms"));
     let entries = CommandEntries::of(&world);
-    let fates: Vec<EntryFate> =
+    let fates: Vec<EntryOutcome> =
         world.requests().iter().map(|request| entries.of_request(request).fate).collect();
-    assert_eq!(fates, [EntryFate::Done, EntryFate::Suppressed, EntryFate::Done]);
+    assert_eq!(fates, [EntryOutcome::Executed, EntryOutcome::Suppressed, EntryOutcome::Executed]);
 }

@@ -1,0 +1,147 @@
+//! One-line formats for messages and server states in script traces.
+
+use raftglass_raft::{AppendReply, Body, DurableId, EntryId, Index, Message, Raft, Role, ServerId, Term};
+use raftglass_sim::{LossReason, Server, State, StopReason};
+use std::fmt;
+
+/// Displays a message as `S1@2 → S3 AppendEntries prev=1@1 [2@1 3@2] commit=1`: sender and term, receiver,
+/// kind, fields. Entries are written as `index@term`.
+pub(crate) struct SentMessage<'a>(pub(crate) &'a Message);
+
+/// Displays a lost message as `S1@2 ⇸ S3 AppendEntries …, cut off`: sender and term, receiver, kind, fields,
+/// reason for the loss.
+pub(crate) struct LostMessage<'a>(pub(crate) &'a Message, pub(crate) LossReason);
+
+/// Displays a server's ID, term and role, as in `S1@2 leader`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct ServerLine {
+    pub(crate) server: ServerId,
+    pub(crate) term: Term,
+    pub(crate) role: &'static str,
+}
+
+/// Displays a server's state as `S1@2 leader vote=S1 last=3@2 commit=3 applied=3 match={S2:3
+/// S3:1}`: ID and term, role, votedFor, last entry as `index@term`, commitIndex, lastApplied and a leader's
+/// matchIndex.
+pub(crate) struct Status<'a>(pub(crate) &'a Server);
+
+impl fmt::Display for SentMessage<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Message { from, to, term, body } = self.0;
+        write!(f, "{from}@{term} → {to} {}", body.kind().name())?;
+        write_fields(body, f)
+    }
+}
+
+impl fmt::Display for LostMessage<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Message { from, to, term, body } = self.0;
+        write!(f, "{from}@{term} ⇸ {to} {}", body.kind().name())?;
+        write_fields(body, f)?;
+        f.write_str(match self.1 {
+            LossReason::Chance => ", lost",
+            LossReason::Disconnected => ", cut off",
+            LossReason::Cut => ", link cut",
+            LossReason::ReceiverStopped => ", receiver stopped",
+            LossReason::Dropped => ", dropped",
+            LossReason::Reloaded => ", page reloaded",
+        })
+    }
+}
+
+fn write_fields(body: &Body, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    match body {
+        Body::RequestVote { last_log } | Body::PreVote { last_log } => write!(f, " last={last_log}"),
+        Body::RequestVoteReply { vote_granted } | Body::PreVoteReply { vote_granted } => {
+            f.write_str(if *vote_granted { " granted" } else { " refused" })
+        }
+        Body::AppendEntries { prev_log, entries, leader_commit } => {
+            write!(f, " prev={prev_log} [")?;
+            for (number, entry) in entries.iter().enumerate() {
+                let id = EntryId { index: prev_log.index.plus(number + 1), term: entry.term };
+                write!(f, "{}{id}", if number == 0 { "" } else { " " })?;
+            }
+            write!(f, "] commit={leader_commit}")
+        }
+        Body::AppendEntriesReply(reply) => write_append_reply(reply, f),
+        Body::TimeoutNow => Ok(()),
+        Body::ConfirmTerm { read } | Body::ConfirmTermReply { read } => write!(f, " read={}", read.0),
+    }
+}
+
+fn write_append_reply(reply: &AppendReply, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    match reply {
+        AppendReply::Matched { match_index } => write!(f, " match={match_index}"),
+        AppendReply::Mismatch { prev_log_index, conflict_term: Some(term), first_index } => {
+            write!(f, " mismatch at {prev_log_index}: term {term} from {first_index} on")
+        }
+        AppendReply::Mismatch { prev_log_index, conflict_term: None, first_index } => {
+            write!(f, " mismatch at {prev_log_index}: the log ends before {first_index}")
+        }
+        AppendReply::StaleTerm => f.write_str(" stale term"),
+    }
+}
+
+impl ServerLine {
+    pub(crate) fn of(server: &Server) -> ServerLine {
+        let term = server.raft().map_or(server.disk().durable().term(), Raft::term);
+        let role = match (server.state(), server.raft().map(Raft::role)) {
+            (_, Some(Role::Follower(_))) => "follower",
+            (_, Some(Role::Candidate(_))) => "candidate",
+            (_, Some(Role::Leader(_))) => "leader",
+            (State::Stopped(StopReason::Corrupt(_)), None) => "corrupt",
+            (State::Stopped(StopReason::Crashed), None) => "crashed",
+            (_, None) => "stopped",
+        };
+        ServerLine { server: server.id(), term, role }
+    }
+}
+
+impl fmt::Display for ServerLine {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}@{} {}", self.server, self.term, self.role)
+    }
+}
+
+impl fmt::Display for Status<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let server = self.0;
+        ServerLine::of(server).fmt(f)?;
+        let durable = server.disk().durable().id();
+        let Some(raft) = server.raft() else {
+            return write!(f, " {}", VoteAndLastEntry(durable.vote, durable.last));
+        };
+        write!(f, " {}", VoteAndLastEntry(raft.voted_for(), raft.log().last()))?;
+        if raft.durable() != in_memory_id(raft) {
+            write!(f, " durable={}", raft.durable().last)?;
+        }
+        write!(f, " commit={} applied={}", raft.commit_index(), raft.last_applied())?;
+        if let Role::Leader(leader) = raft.role() {
+            let others = raft.members().iter().filter(|other| *other != raft.id());
+            let matched =
+                |other| leader.progress(other).map_or(Index::ZERO, |progress| progress.match_index());
+            f.write_str(" match={")?;
+            for (number, other) in others.enumerate() {
+                write!(f, "{}{other}:{}", if number == 0 { "" } else { " " }, matched(other))?;
+            }
+            f.write_str("}")?;
+        }
+        Ok(())
+    }
+}
+
+/// Returns the ID of the in-memory term, vote and log, which may not be durable yet.
+fn in_memory_id(raft: &Raft) -> DurableId {
+    DurableId { term: raft.term(), vote: raft.voted_for(), last: raft.log().last() }
+}
+
+struct VoteAndLastEntry(Option<ServerId>, EntryId);
+
+impl fmt::Display for VoteAndLastEntry {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(vote) = self.0 {
+            write!(f, "vote={vote} ")?;
+        }
+        write!(f, "last={}", self.1)
+    }
+}
