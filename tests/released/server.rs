@@ -85,3 +85,15 @@ fn directories_upgraded_by_release_0_4_open() {
 fn directories_in_which_nothing_was_written_go_on() {
     assert_goes_on("never-written");
 }
+
+/// Created by release 0.10.0, and never started.
+#[test]
+fn newly_created_directories_form_a_cluster() {
+    assert_goes_on("created");
+}
+
+/// Release 0.10.0 has created the directory of S3 for a lost disk, and has not started it.
+#[test]
+fn a_created_replacement_joins() {
+    assert_goes_on("replacement");
+}
