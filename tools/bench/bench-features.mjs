@@ -37,6 +37,16 @@ const maxSeconds = Number(options.seconds);
 const grouped = (number) => Math.round(number).toLocaleString("en-US");
 
 /**
+ * Puts the usual size before the unit with which a feature's name ends. The large one follows, unless it is ten times that.
+ * @param {string} name
+ * @param {number[]} sizes
+ */
+function withSizes(name, [usual, large = 10 * usual]) {
+  const sizes = large === 10 * usual ? grouped(usual) : `${grouped(usual)} (${grouped(large)})`;
+  return name.replace(", ", `, ${sizes} `);
+}
+
+/**
  * Measures the features, and prints their table.
  * @template T
  * @param {string} title
@@ -46,7 +56,7 @@ const grouped = (number) => Math.round(number).toLocaleString("en-US");
  */
 async function printTable(title, columns, features, measure) {
   const printRow = (/** @type {string[]} */ cells) => console.log(`| ${cells.join(" | ")} |`);
-  const headings = ["usual", ...columns, "large", ...columns];
+  const headings = [...columns, ...columns.map((column) => `large: ${column}`)];
   printRow([title, ...headings]);
   console.log(`|---|${"---:|".repeat(headings.length)}`);
   for (const { name, sizes, prepare } of features.filter(({ name }) => new RegExp(options.only).test(name))) {
@@ -55,16 +65,16 @@ async function printTable(title, columns, features, measure) {
     for (const size of options.usual ? sizes.slice(0, 1) : sizes) {
       try {
         const { seconds, freezeMs, isCut } = await measure(prepare(size));
-        cells.push(grouped(size), (isCut ? "> " : "") + seconds.toFixed(2));
+        cells.push((isCut ? "> " : "") + seconds.toFixed(2));
         if (freezeMs === undefined) continue;
         cells.push(grouped(freezeMs));
         if (size === sizes[0] && freezeMs > BUDGETS.freezeMs) fail(`${name}: a freeze of more than ${BUDGETS.freezeMs} ms`);
       } catch (error) {
-        cells.push(grouped(size), ...columns.map(() => "fails"));
+        cells.push(...columns.map(() => "fails"));
         fail(`${name}, ${size}: ${error}`);
       }
     }
-    printRow([name, ...headings.map((_, column) => cells[column] ?? "")]);
+    printRow([withSizes(name, sizes), ...headings.map((_, column) => cells[column] ?? "")]);
   }
   console.log();
 }

@@ -1,6 +1,5 @@
 //! Runs the swarm test for a range of seeds. Prints one line of JSON to standard output, and the shrunk
-//! record of each failing run to standard error. `docs/dev/tests.md` describes the runs, and how to
-//! distribute seeds among machines.
+//! record of each failing run to standard error. `tests/swarm.rs` describes the runs.
 //!
 //! ```sh
 //! cargo run --release --example swarm -- 0..100000

@@ -1,6 +1,9 @@
-//! Swarm test: each seed selects a cluster, a set of faults and their rates. Invariants are checked after
-//! every event, and linearizability at the end. A majority is then healed, and must make progress within a
-//! time limit. `docs/dev/tests.md` describes the choices, and how to run many seeds on many machines.
+//! Swarm test: each seed chooses the cluster's size, the options and the rates of the faults in `Fault::TOLERATED`.
+//! Invariants are checked after every event while the faults last. Then a healthy majority must commit within 40 virtual
+//! seconds, and the clients' histories must be linearizable.
+//!
+//! Further clusters have disks that lose writes, which Raft cannot survive. There, each run with an inconsistent result
+//! must also violate an invariant.
 
 #[path = "../../lab/tests/linearizability/history.rs"]
 mod history;

@@ -1,4 +1,7 @@
 //! A seeded random reader, who opens every kind of task by every route and does what nobody has rehearsed.
+//!
+//! The reader presses buttons, reloads, and damages the stored keys. `checks` has the checks that follow each move, and
+//! `tab` stands in for the browser. `RAFTGLASS_READER_SEEDS=10000` runs more readers.
 
 mod article;
 mod article_goals;

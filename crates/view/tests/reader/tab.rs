@@ -1,4 +1,5 @@
 //! A browser tab in memory. Like the page, it only opens runs, forwards input and executes effects.
+//! Of these, it executes only `Open`, `ContinueWith` and `RunSlice`. Only the page tests close a task or open an exam question.
 
 use super::cases::{Case, Route, load};
 use raftglass_embed::{Options, Panel, ScriptSource};

@@ -1,5 +1,5 @@
 //! The tests' own answers about a cluster, mostly from experiments on a copy. It must not use `raftglass_sim::facts`,
-//! whose mistakes it would inherit.
+//! whose mistakes it would inherit. For wrong answers and violations, it trusts the simulator's checkers.
 
 use raftglass_raft::{EntryId, Index, Raft, Role, ServerId, Term};
 use raftglass_sim::{Action, Micros, RequestOutcome, Server, World};

@@ -1,5 +1,6 @@
 //! Reads the sentence and the labels of each frame as a user would, and compares them with the cluster. It uses only
-//! their words, and the state of the simulator.
+//! their words, and the state of the simulator, and fails on a sentence that has no check. A figure's sentences have their
+//! checks in `tests/reader/claims.rs`.
 
 use super::oracle::{self, id, parse, raft};
 use super::playing::{Playing, disk_edits, side, working_leader};
