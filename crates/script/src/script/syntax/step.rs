@@ -18,7 +18,7 @@ use std::fmt;
 /// An executable script line.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Step {
-    /// An action on the simulated cluster, such as `crash S1`. [`script`](super) lists them all.
+    /// An action on the simulated cluster, such as `crash S1`. [`script`](crate::script) lists them all.
     Act(Action),
     /// `drop AppendEntries S1 S3`: an action on a message that is identified by its contents instead of its
     /// ID.
