@@ -33,12 +33,12 @@ fn env_path(name: &str) -> io::Result<PathBuf> {
 /// Generates `lessons.rs`, with the name (such as `lessons/figure-8`) and text of each English lesson and
 /// challenge.
 ///
-/// The list is empty in the published package. Paths are relative to `CARGO_MANIFEST_DIR` at compile time,
-/// because the generated file is reused when the repository is moved together with its target directory.
+/// Paths are relative to `CARGO_MANIFEST_DIR` at compile time, because the generated file is reused when the
+/// repository is moved together with its target directory.
 fn embed_lessons() -> io::Result<()> {
     let www = env_path("CARGO_MANIFEST_DIR")?.join("www");
     let mut rows = Vec::new();
-    for folder in ["lessons", "challenges"].into_iter().filter(|folder| www.join(folder).is_dir()) {
+    for folder in ["lessons", "challenges"] {
         println!("cargo::rerun-if-changed=www/{folder}");
         for entry in fs::read_dir(www.join(folder))? {
             let path = entry?.path();

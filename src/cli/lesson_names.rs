@@ -45,7 +45,7 @@ impl BuiltIn {
         }
     }
 
-    /// Returns the English script, or `None` in a build without the scripts.
+    /// Returns the English script, or `None` if the build lacked its file.
     pub(super) fn source(self) -> Option<&'static str> {
         let folder = if matches!(self, BuiltIn::Lesson(_)) { "lessons" } else { "challenges" };
         crate::lessons::source(&format!("{folder}/{}", self.name()))

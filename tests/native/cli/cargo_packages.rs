@@ -2,6 +2,7 @@
 //! `cargo install --git` finds exactly one package with binaries.
 
 use crate::workspace_layout::{crates, files, root};
+use raftglass_text::learn::{challenges::CHALLENGES, lessons::LESSONS};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Component, Path, PathBuf};
@@ -68,6 +69,20 @@ fn root_package_is_small_and_self_contained() {
     let others: Vec<_> = packed.iter().filter(|path| !path.starts_with("src")).collect();
     assert!(others.len() < 130, "{others:#?}");
     assert_self_contained(root(), &packed);
+}
+
+/// The build script and a macro include these, so `assert_self_contained` does not find them.
+#[test]
+fn root_package_has_the_built_in_scripts() {
+    let lessons = LESSONS.iter().map(|lesson| format!("www/lessons/{}.raft", lesson.name));
+    let challenges = CHALLENGES.iter().map(|card| format!("www/challenges/{}.raft", card.name));
+    let examples = between(include_str!("../../../src/page/panels/script/examples.rs"), "script!(\"", "\"");
+    assert!(!examples.is_empty());
+    let examples = examples.iter().map(|name| format!("tests/fixtures/scripts/{name}.raft"));
+    let packed = packaged_files(root());
+    for script in lessons.chain(challenges).chain(examples) {
+        assert!(packed.contains(Path::new(&script)), "{script} is not packed");
+    }
 }
 
 #[test]
