@@ -1,6 +1,6 @@
 //! The answer of a run's tools to an event.
 
-/// What the open run has to do after it has passed an event to its tools.
+/// The open run's next action after its tools have received an event.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Response {
     /// Proceed as without the tools.

@@ -1,4 +1,4 @@
-//! What a script asks of its reader: questions, goals, challenges and playable figures.
+//! Tasks for the reader of a script: questions, goals, challenges and playable figures.
 
 pub(super) mod answers;
 pub(super) mod challenge;
