@@ -10,7 +10,7 @@
 //! | text format, for files and (more compact) for links | `serialize.rs`, `parse.rs`, `directives.rs`, `action_lines.rs` |
 //! | text format of the branches in storage | `stored_branches.rs` |
 //! | link encoding | `link.rs`, `link_repair.rs`, `deflate.rs`, `dictionary.rs` |
-//! | built-in and attached scripts | `builtin_scripts.rs`, `attached_script.rs` |
+//! | built-in and attached scripts | `builtin_scripts.rs`, `attached_script.rs`, `task_link.rs` |
 //! | export and import | `export.rs`, `import.rs`, `replay_verification.rs`, `script_execution.rs`, `replay_checksums.rs` |
 //!
 //! # File format
@@ -64,9 +64,10 @@ mod script_execution;
 mod serialize;
 mod shared_run;
 mod stored_branches;
+mod task_link;
 mod view_settings;
 
-pub use attached_script::{has_narration, performance_at, script_in_file, with_script};
+pub use attached_script::{performance_at, script_in_file, with_script};
 pub use builtin_scripts::{SHIPPED, Shipped};
 pub use error::ShareError;
 pub use export::Export;
@@ -78,10 +79,13 @@ pub use link::{
 pub use link_repair::names_run;
 #[doc(hidden)]
 pub use link_repair::undo_transport_encoding;
-pub use parse::{FromFile, from_file, from_graded_file, from_saved, is_foreign, resembles_script};
+pub use parse::{
+    FromFile, from_file, from_graded_file, from_saved, is_foreign, resembles_script, script_from_file,
+};
 pub use replay_verification::{Agreement, Reopened, ReopenedBranch, Reopening};
 pub use script_execution::ScriptExecution;
 pub use serialize::to_file;
 pub use shared_run::{SharedBranch, SharedRun};
 pub(crate) use stored_branches::{Lineage, StoredBranches};
+pub use task_link::SharedTask;
 pub use view_settings::{Selected, View};

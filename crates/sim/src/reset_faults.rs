@@ -6,6 +6,7 @@ use super::setup::{DialValue, Dials};
 use super::time::{Micros, Span};
 use super::{Action, Server, World};
 use raftglass_raft::Role;
+use std::mem::discriminant;
 
 impl World {
     /// Returns the actions that make all servers run, connect them, and restore default timing, so that they
@@ -46,6 +47,18 @@ impl World {
         actions
     }
 
+    /// Returns the part of [`recovery`](World::recovery) that remains after [`normal_timers`](World::normal_timers).
+    #[doc(hidden)]
+    #[must_use]
+    pub fn recovery_after_timers(&self) -> Vec<Action> {
+        let mut world = self.clone();
+        for action in self.normal_timers() {
+            // A paused server refuses a new timer.
+            let _ = world.act(action);
+        }
+        world.recovery()
+    }
+
     fn reset_timer_dials(&self) -> Vec<Action> {
         let (dials, defaults) = (self.dials(), Dials::default());
         let timeout = (dials.election_timeout != defaults.election_timeout)
@@ -77,6 +90,31 @@ impl World {
             let after = rng.within(if is_leader { heartbeat } else { defaults.election_timeout });
             Some(Action::SetTimer { server: server.id(), after })
         })
+    }
+}
+
+impl Action {
+    /// Returns whether this action of a [recovery](World::recovery) replaces the setting that `earlier` has made.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn overwrites(&self, earlier: &Action) -> bool {
+        match (self, earlier) {
+            (Action::HealAll, _) => matches!(
+                earlier,
+                Action::Disconnect { .. }
+                    | Action::Connect { .. }
+                    | Action::Cut { .. }
+                    | Action::Heal { .. }
+                    | Action::HealAll
+                    | Action::Partition { .. }
+                    | Action::SlowLink { .. }
+            ),
+            (Action::Turn { dial }, Action::Turn { dial: other }) => {
+                discriminant(dial) == discriminant(other)
+            }
+            (Action::SlowDisk { server, .. }, Action::SlowDisk { server: other, .. }) => server == other,
+            _ => false,
+        }
     }
 }
 

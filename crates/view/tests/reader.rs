@@ -13,6 +13,7 @@ mod detours;
 mod endings;
 mod generated;
 mod going_back;
+mod last_step;
 mod moves;
 mod places;
 mod playable;
@@ -20,6 +21,7 @@ mod rest;
 mod storage;
 mod tab;
 mod truth;
+mod ways_in;
 mod witness;
 
 use cases::Case;

@@ -215,8 +215,7 @@ impl LessonTools {
         if is_setting_up {
             self.stage.live_region.skip(run);
         }
-        let (scripted, in_challenge) =
-            (self.learning.running_player().is_some(), self.learning.challenge().is_some());
+        let (scripted, in_challenge) = (self.learning.stops_replay(), self.learning.challenge().is_some());
         if !moved && (scripted || in_challenge) {
             let past = run.session.is_past();
             timeline.advance(run, elapsed_ms, scripted);

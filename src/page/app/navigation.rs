@@ -80,21 +80,18 @@ impl App {
     pub(super) fn change_url(&mut self, change: UrlChange) {
         let (url, push) = match change {
             UrlChange::Keep => return,
-            UrlChange::LeaveTask if !self.navigation.in_task => return,
+            UrlChange::KeepLink | UrlChange::LeaveTask if !self.navigation.in_task => return,
+            UrlChange::KeepLink => (with_fragment(url::edited(&CONTENT_PARAMETERS, None)), false),
             UrlChange::LeaveTask => (url::edited(&CONTENT_PARAMETERS, None), true),
-            UrlChange::Push(None) => (url::edited(&["write", "learn"], None), true),
+            UrlChange::Push(None) => (with_fragment(url::edited(&["write", "learn"], None)), true),
             UrlChange::Push(task) => (url::edited(&CONTENT_PARAMETERS, task), true),
-            UrlChange::Replace(task) => (url::edited(&CONTENT_PARAMETERS, task), false),
+            UrlChange::Replace(task) => {
+                // A shared lesson becomes a task when its run is saved.
+                self.navigation.in_task |= task.is_some();
+                (url::edited(&CONTENT_PARAMETERS, task), false)
+            }
         };
         if set_entry(url, push, push.then_some(JsValue::NULL)).is_some() {
-            self.read_url();
-        }
-    }
-
-    /// Removes the task from the URL once the link in its fragment has opened.
-    pub(super) fn leave_task_for_link(&mut self) {
-        if self.navigation.in_task {
-            set_entry(with_fragment(url::edited(&CONTENT_PARAMETERS, None)), false, None);
             self.read_url();
         }
     }

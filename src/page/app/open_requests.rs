@@ -239,10 +239,7 @@ impl App {
         let Some(PendingRequest { request, .. }) = self.pending.take() else { return };
         let OpenOptions { autoplay, starts_introduction, script, url, reply, .. } = request.options;
         // A link or file changes the URL only now that it has turned out to be a run.
-        match request.source {
-            RunSource::Link => self.leave_task_for_link(),
-            _ => self.change_url(url),
-        }
+        self.change_url(if matches!(request.source, RunSource::Link) { UrlChange::KeepLink } else { url });
         if self.run.is_some() {
             self.dialog = None;
         }

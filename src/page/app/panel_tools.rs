@@ -229,7 +229,7 @@ impl PanelTools {
         // Hidden panels skip their work.
         let (layout, shows_panels) = (*context.run.layout, *context.run.panels_open);
         self.panels.each(|panel, state| state.refresh(context, shows_panels && layout.in_sight(panel)));
-        self.share.refresh(context.run);
+        self.share.refresh(context.run, &mut self.lessons.learning);
         self.palette.refresh(context.run);
     }
 

@@ -1,4 +1,4 @@
-//! Opens a lesson or challenge that its author has dropped, picked or pasted.
+//! Opens a lesson, figure or challenge that its author has dropped, picked or pasted.
 //!
 //! The tab stores the script in sessionStorage, and the URL names it as `script-url=dropped:/NAME`. A reload,
 //! *Back* and *Forward* therefore work as for a script on the web server.
@@ -16,19 +16,20 @@ use js_sys::Uint8Array;
 use raftglass_embed::{Options, ScriptSource};
 use raftglass_node::store::Storage as _;
 use raftglass_run::RunId;
-use raftglass_run::share::{FromFile, from_file};
+use raftglass_run::share::{FromFile, SharedTask, from_file};
 use raftglass_script::script::{Script, WhyFailed};
 use raftglass_text::share::storyboard as labels;
 use raftglass_text::{self as text, learn::lessons};
 use raftglass_view::learn::platform::RunNotes as _;
 use raftglass_view::learn::visit::{DROPPED_PREFIX, dropped_file};
-use raftglass_view::share::storyboard::is_lesson_or_challenge;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 use yew::Callback;
 
 /// The start of a dropped file's sessionStorage key, before its name.
 const KEY_PREFIX: &str = "raftglass/dropped/";
+/// The file name of a script without one. Result codes treat it as no name.
+pub const UNNAMED_FILE: &str = "lesson.raft";
 /// Maximum number of events for checking a lesson, which blocks the page.
 pub const MAX_CHECKED_EVENTS: u64 = 500_000;
 /// Maximum number of notices about keys. The storyboard has all warnings.
@@ -44,47 +45,60 @@ fn storage_key(name: &str) -> String {
     format!("{KEY_PREFIX}{name}")
 }
 
-fn store(name: &str, script: &Script) {
+/// Stores a script under the file name `name`, and returns the URL parameter that opens it.
+pub fn store(name: &str, script: &Script) -> String {
     let result = WebStorage::open(Area::Session).and_then(|mut storage| {
         // If the write fails, a reload must not show an earlier version.
         storage.remove(&storage_key(name))?;
         storage.set(&storage_key(name), &script.to_string().into())
     });
     failed_writes::check(result, text::OPEN_FILE_NOT_SAVED);
+    Options { script: Some(ScriptSource::Url(url_of(name))), ..Options::default() }.to_string()
 }
 
-/// Returns the script in a file, if that is a lesson or challenge.
-async fn read(file: &File) -> Option<Script> {
+fn url_of(name: &str) -> String {
+    format!("{DROPPED_PREFIX}{name}")
+}
+
+/// Returns the name and the script of the lesson, figure or challenge in a file, which may hold a link to one.
+async fn read(file: &File) -> Option<(String, Script)> {
     // UTF-16 needs two bytes per character.
     if file.size() > (2 * MAX_SCRIPT_BYTES) as f64 {
         return None;
     }
-    let bytes = JsFuture::from(file.array_buffer()).await.ok()?;
-    match from_file(&Uint8Array::new(&bytes).to_vec()).ok()? {
-        FromFile::Script(script) => Some(script).filter(is_lesson_or_challenge),
-        FromFile::Run(_) => None,
+    let bytes = Uint8Array::new(&JsFuture::from(file.array_buffer()).await.ok()?).to_vec();
+    match from_file(&bytes).ok()? {
+        FromFile::Script(script) => script.is_for_readers().then(|| (file.name(), script)),
+        FromFile::Run(_) => {
+            let task = SharedTask::from_fragment(&raftglass_input::decode_lossy(&bytes))?;
+            Some((task.file_name(), task.script))
+        }
     }
 }
 
-/// Returns the request that opens the lesson or challenge in `file` at its start, and shows the warnings about
+/// Returns the request that opens the lesson, figure or challenge in `file` at its start, and shows the warnings about
 /// it. Returns `None` for any other file, and on a page with a single run, which belongs to the host's task.
 pub async fn open(file: &File, ticket: &Ticket, on: &Callback<Msg>) -> Option<OpenRequest> {
-    let options = url::options();
-    if opening::embed_run(&options).is_some() {
+    if opening::embed_run(&url::options()).is_some() {
         return None;
     }
-    let script = read(file).await.filter(|script| ticket.is_current() && script.world().is_ok())?;
-    let (name, warnings) = (file.name(), warnings(&script));
-    let script_url = format!("{DROPPED_PREFIX}{name}");
+    let (name, script) =
+        read(file).await.filter(|(_, script)| ticket.is_current() && script.world().is_ok())?;
+    let request = open_script(&name, &script)?;
+    warnings(&script).into_iter().for_each(|warning| on.emit(ImportMsg::Notice(warning).into()));
+    Some(request)
+}
+
+/// Returns the request that opens `script` at its start, or `None` if it is a challenge that cannot be played.
+pub fn open_script(name: &str, script: &Script) -> Option<OpenRequest> {
+    let options = url::options();
     let appearance = Options { panels: options.panels, ..Options::default() };
-    let launch = url_script::start(&script_url, script.clone(), &appearance, None, None).ok()?;
-    store(&name, &script);
-    warnings.into_iter().for_each(|warning| on.emit(ImportMsg::Notice(warning).into()));
-    let query = Options { script: Some(ScriptSource::Url(script_url)), ..Options::default() }.to_string();
+    let launch = url_script::start(&url_of(name), script.clone(), &appearance, None, None).ok()?;
+    let query = store(name, script);
     // A new version of the open file takes the place of the old one, unless that has answers.
     let has_no_answers = |run: &RunId| Browser.task_of(run).is_none_or(|task| task.answers() == 0);
     let replaced =
-        browser::last_run_of_tab().filter(|run| dropped_file(&options) == Some(&name) && has_no_answers(run));
+        browser::last_run_of_tab().filter(|run| dropped_file(&options) == Some(name) && has_no_answers(run));
     Some(OpenRequest::from(launch).with_url(UrlChange::Push(Some(query))).replacing(replaced))
 }
 

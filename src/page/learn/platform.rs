@@ -1,5 +1,6 @@
 //! Connects the logic of tasks to the browser: lends it the open run, and executes its effects.
 
+use super::dropped_lesson::{self, UNNAMED_FILE};
 use super::{figure_task, progress_storage, saved_page_attempt, script_loading, task_resumption};
 use crate::page::common::browser::task_runs::Browser;
 use crate::page::common::browser::{self, WebStorage};
@@ -93,6 +94,11 @@ fn execute(effect: Effect, run: &mut RunState) {
             );
         }
         Effect::OpenSaved(id) => on.emit(task_resumption::open_saved(&id).into()),
+        Effect::OpenShared(script) => {
+            if let Some(request) = dropped_lesson::open_script(UNNAMED_FILE, &script) {
+                on.emit(request.into());
+            }
+        }
         Effect::OpenOwnRun => on.emit(OpenRequest::new(RunSource::Own).into()),
         Effect::OpenRules => on.emit(script_loading::open_rules().into()),
         Effect::ResumeStoredTask(id) => task_resumption::resume_task(&id, run),
@@ -103,6 +109,7 @@ fn execute(effect: Effect, run: &mut RunState) {
         Effect::RaiseScriptPanel => on.emit(Msg::RaisePanel(Panel::Script)),
         Effect::ClearSelection => *run.selection = Selection::Nothing,
         Effect::Notice(text) => on.emit(Msg::Notice(text.into())),
+        Effect::Warning(text) => on.emit(Msg::Notice(text.into())),
         Effect::BriefNotice(text) => run.brief_notice(text),
         Effect::Jump => run.jumped = true,
         Effect::RunSlice => emit_deferred(on, TaskMsg::RunSlice),

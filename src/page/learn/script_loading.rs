@@ -11,7 +11,7 @@ use js_sys::Uint8Array;
 use raftglass_embed::ScriptSource;
 use raftglass_input as typed;
 use raftglass_run::RunId;
-use raftglass_run::share::{MAX_FILE_BYTES, ShareError};
+use raftglass_run::share::{MAX_FILE_BYTES, ShareError, script_from_file};
 use raftglass_script::script::{Challenge, Script, ScriptError};
 use raftglass_text as text;
 use raftglass_text::learn::challenges::{self, ChallengeCard};
@@ -172,38 +172,55 @@ pub async fn fetch_script(path: &str) -> Result<Script, Problems> {
     if let Some(text) = single_file::field("script").filter(|_| single_file::is_packed_script(path)) {
         return parse_script(&text);
     }
-    match options().script {
+    if single_file::is_active() {
+        let missing = || -> Problems {
+            [web_page::not_in_file(path)].into_iter().chain(known_names(path)).map(problem).collect()
+        };
+        return parse_script(&fetch::text(path).await.ok_or_else(missing)?);
+    }
+    let bytes = match options().script {
         // The page is part of a package for a learning platform, which contains the script.
         Some(ScriptSource::Url(url)) if lessons::is_packed(&url) => {
-            parse_script(&fetch_text(&lessons::packed(path)).await?)
+            fetch_bytes(&lessons::packed(path)).await?
         }
         Some(ScriptSource::Url(url)) if url == path => match host_settings::get("file") {
             // The element has fetched the file.
-            Some(file) => parse_script(&decode(&file.chars().map(|byte| byte as u8).collect::<Vec<_>>())?),
-            None => parse_script(&fetch_text(path).await?),
+            Some(file) => file.chars().map(|byte| byte as u8).collect(),
+            None => fetch_bytes(path).await?,
         },
-        _ => parse_script(&fetch_text(path).await?),
-    }
+        _ => fetch_bytes(path).await?,
+    };
+    parse_authored(&bytes)
 }
 
-/// Parses a script, and checks that its cluster can be set up.
+/// Parses a script that its author can still correct, by the rules of the CLI, and checks that its cluster can be set up.
+pub fn parse_authored(bytes: &[u8]) -> Result<Script, Problems> {
+    // Decoding can shrink a file, such as one in UTF-16.
+    if typed::decode_lossy(bytes).len() > MAX_SCRIPT_BYTES {
+        return Err(too_large());
+    }
+    check_setup(script_from_file(bytes).map_err(|error| match error {
+        ShareError::Script(errors) => syntax_errors(&errors),
+        error => vec![problem(text::share_error(&error))],
+    })?)
+}
+
+/// Parses a stored or posted script, whose durations may lack a unit, and checks that its cluster can be set up.
 pub fn parse_script(text: &str) -> Result<Script, Problems> {
     if text.len() > MAX_SCRIPT_BYTES {
         return Err(too_large());
     }
-    let script = Script::parse(text).map_err(|errors| syntax_errors(&errors))?;
+    check_setup(Script::parse(text).map_err(|errors| syntax_errors(&errors))?)
+}
+
+fn check_setup(script: Script) -> Result<Script, Problems> {
     script.world().map_err(|failure| {
         vec![ScriptProblem { position: Some((script.setup_line(), 1)), message: scripts::failure(&failure) }]
     })?;
     Ok(script)
 }
 
-async fn fetch_text(path: &str) -> Result<String, Problems> {
-    if single_file::is_active() {
-        let missing =
-            || [web_page::not_in_file(path)].into_iter().chain(known_names(path)).map(problem).collect();
-        return fetch::text(path).await.ok_or_else(missing);
-    }
+async fn fetch_bytes(path: &str) -> Result<Vec<u8>, Problems> {
     let failed = |error: JsValue| fetch_errors(path, &js_error_message(&error));
     let window = window().ok_or_else(|| fetch_errors(path, ""))?;
     let location = window.location();
@@ -219,7 +236,6 @@ async fn fetch_text(path: &str) -> Result<String, Problems> {
     if Url::new(&response.url()).map(|url| url.origin()) != Ok(url.origin()) {
         return Err(vec![problem(scripts::script_elsewhere(&response.url()))]);
     }
-    // Decoding can shrink a file, such as one in UTF-16, so `parse_script` checks the exact limit.
     let announced = response.headers().get("content-length").ok().flatten();
     if announced.and_then(|length| length.parse::<u64>().ok()) > Some(MAX_FILE_BYTES as u64) {
         return Err(too_large());
@@ -229,14 +245,7 @@ async fn fetch_text(path: &str) -> Result<String, Problems> {
     if bytes.length() as usize > MAX_FILE_BYTES {
         return Err(too_large());
     }
-    decode(&bytes.to_vec())
-}
-
-fn decode(bytes: &[u8]) -> Result<String, Problems> {
-    match typed::decode(bytes) {
-        Ok(text) => Ok(text.into_owned()),
-        Err(error) => Err(vec![problem(text::share_error(&ShareError::from(error)))]),
-    }
+    Ok(bytes.to_vec())
 }
 
 fn js_error_message(error: &JsValue) -> String {

@@ -2,11 +2,11 @@
 
 use super::practice::question_code::QuestionCode;
 use super::practice::question_generation;
-use super::script_loading::{self, Problems, fetch_script, parse_script, rules_start};
+use super::script_loading::{self, Problems, fetch_script, parse_authored, parse_script, rules_start};
 use super::{reload_position, saved_page_attempt};
 use crate::page::common::browser::task_runs::Browser;
 use crate::page::common::browser::{self, KeepReplaced, RunChoice, course_scope, host_settings};
-use crate::page::common::dom::{single_file, site_file, url};
+use crate::page::common::dom::{site_file, url};
 use crate::page::common::message::exits;
 use crate::page::common::message::open_request::{
     Fetching, OpenRequest, OpenStepResult, RunSource, UrlChange,
@@ -15,9 +15,11 @@ use crate::page::common::opening;
 use raftglass_embed::{Options, PRACTICE, RULES, ScriptSource};
 use raftglass_run::RunId;
 use raftglass_run::saved_run::is_remnant;
+use raftglass_run::share::SharedTask;
 use raftglass_script::script::{Challenge, Script};
 use raftglass_text::learn::challenges::ChallengeCard;
 use raftglass_text::learn::lessons::Lesson;
+use raftglass_text::panels::scripts;
 use raftglass_view::learn::mode::has_single_run;
 use raftglass_view::learn::platform::Platform as _;
 use raftglass_view::learn::resumption::StoredTask;
@@ -29,14 +31,23 @@ use raftglass_view::learn::visit::{DROPPED_PREFIX, StoredRun, UrlScript, is_outd
 pub fn read(options: &Options) -> Fetching {
     let options = options.clone();
     Box::pin(async move {
-        request(&options)
+        request(&options, None)
             .await
             .inspect_err(|_| site_file::report_failure())
             .map_or_else(OpenStepResult::Aborted, OpenStepResult::Next)
     })
 }
 
-async fn request(options: &Options) -> Result<OpenRequest, Problems> {
+/// Opens or resumes the task in the URL's fragment. The link stays in the URL, as a parameter would.
+pub async fn read_link(task: SharedTask) -> Result<OpenRequest, Problems> {
+    let request = request(&Options { script: None, ..url::options() }, Some(task)).await?;
+    if let Some(start) = request.options.script.as_ref().filter(|_| exits::figure_task().is_some()) {
+        exits::set_figure_task(Some(start.restarted().into()));
+    }
+    Ok(request.with_url(UrlChange::KeepLink))
+}
+
+async fn request(options: &Options, linked: Option<SharedTask>) -> Result<OpenRequest, Problems> {
     let run = match opening::embed_run(options) {
         Some(RunChoice::Own(run, _)) => Some(run),
         Some(_) => None,
@@ -46,7 +57,14 @@ async fn request(options: &Options) -> Result<OpenRequest, Problems> {
     let stored = run.as_ref().and_then(|run| StoredTask::of(&Browser, run));
     Browser.visit().leave_url();
     let position = reload_position::take().or_else(|| TaskNote::read(&host_settings::get("position")?));
-    let mut request = match (start_or_resume(options, stored.as_ref(), position).await, run) {
+    let launch = match linked {
+        Some(task) => {
+            let url = format!("{DROPPED_PREFIX}{}", task.file_name());
+            start(&url, task.script, options, stored.as_ref(), position)
+        }
+        None => start_or_resume(options, stored.as_ref(), position).await,
+    };
+    let mut request = match (launch, run) {
         (Ok(launch), run) => request_for(launch, run, options).await,
         // A script that cannot be fetched, as without a network, is not known to have changed.
         (Err(problems), Some(run))
@@ -117,7 +135,20 @@ async fn start_or_resume(
             let built_in = Lesson::at(url).map(Lesson::path).or_else(|| Some(ChallengeCard::at(url)?.path()));
             (url.as_str(), fetch_script(built_in.as_ref().unwrap_or(url)).await?)
         }
-        Some(ScriptSource::Text(text)) => ("", parse_script(text)?),
+        Some(ScriptSource::Text(text)) if host_settings::is_in_element() => {
+            ("", parse_authored(text.as_bytes())?)
+        }
+        // The link may have been posted, where its author cannot correct it.
+        Some(ScriptSource::Text(text)) => {
+            let script = parse_script(text)?;
+            let missing_unit =
+                parse_authored(text.as_bytes()).err().and_then(|problems| problems.into_iter().next());
+            Browser
+                .visit()
+                .warning
+                .replace(missing_unit.map(|problem| scripts::read_as_microseconds(&problem.message)));
+            ("", script)
+        }
         None => ("", parse_script("")?),
     };
     start(url, script, options, stored, position)
@@ -135,8 +166,7 @@ pub(super) fn start(
         script_loading::check_length(&challenge)?;
         script_loading::check_figure(&challenge)?;
     }
-    let is_dropped = url.starts_with(DROPPED_PREFIX) || single_file::is_packed_script(url);
-    let launch = UrlScript { script, url, is_dropped }.launch(&Browser, options, stored, position);
+    let launch = UrlScript { script, url }.launch(&Browser, options, stored, position);
     if let Placement::Replace(run) = &launch.run
         && launch.start.is_resumed
         && is_outdated(&Browser, run)

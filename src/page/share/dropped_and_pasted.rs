@@ -15,12 +15,13 @@ use crate::page::common::message::take_once::TakeOnce;
 use crate::page::common::message::tools::GradesMsg;
 use crate::page::common::message::{Dialog, Msg, ScriptProblem};
 use crate::page::embedding::host::report_url_error;
-use crate::page::learn::dropped_lesson;
+use crate::page::learn::dropped_lesson::{self, UNNAMED_FILE};
+use crate::page::learn::url_script;
 use crate::page::traces::browser_history::HistoryEntry;
 use crate::page::traces::{fetching, reader, report};
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::{Array, Reflect};
-use raftglass_run::share::MAX_FILE_BYTES;
+use raftglass_run::share::{MAX_FILE_BYTES, SharedTask};
 use raftglass_text as text;
 use raftglass_view::share::grading::contains_code;
 use std::cell::RefCell;
@@ -236,6 +237,14 @@ fn fetch_request(on: &Callback<Msg>, begin: impl Fn(Ticket, Callback<Msg>) -> Fe
 pub fn open(mut source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
     Box::pin(async move {
         let (mut label, mut parser_missing) = (text::ARRIVING, false);
+        if let ImportSource::Fragment(fragment) = &source
+            && let Some(task) = SharedTask::from_fragment(fragment)
+        {
+            on.emit(ImportMsg::Navigated.into());
+            return url_script::read_link(task)
+                .await
+                .map_or_else(OpenStepResult::Aborted, OpenStepResult::Next);
+        }
         if let ImportSource::File(file) = &mut source {
             match teaching_files::read(file).await {
                 Err(reason) => return reject(reason, &ticket, &on),
@@ -341,8 +350,7 @@ fn listeners(window: &Window, on: &Callback<Msg>) -> Vec<EventListener> {
             notices.emit(Msg::Notice(text::panels::scripts::TOO_LONG_TO_EDIT.into()));
             "pasted.raft"
         } else if looks_like_lesson(&text) && !is_in_field {
-            // Result codes treat this name as none.
-            "lesson.raft"
+            UNNAMED_FILE
         } else {
             return None;
         };
@@ -393,10 +401,13 @@ fn pasted_text(event: &Event) -> Option<String> {
     clipboard.get_data("text").ok()
 }
 
-/// Returns whether a text has a note, a question, a prompt or a goal. The script parser is loaded only later.
+/// Returns whether a text has a line of a lesson, figure or challenge. The script parser is loaded only later.
 fn looks_like_lesson(text: &str) -> bool {
-    let is_goal = |line: &str| line.get(..5).is_some_and(|word| word.eq_ignore_ascii_case("goal "));
-    text.lines().map(str::trim_start).any(|line| line.starts_with(['>', '?', '!']) || is_goal(line))
+    let has_keyword = |line: &str| {
+        let word = line.split_once(' ').map_or("", |(word, _)| word);
+        ["goal", "button", "hide", "show"].iter().any(|keyword| word.eq_ignore_ascii_case(keyword))
+    };
+    text.lines().map(str::trim_start).any(|line| line.starts_with(['>', '?', '!']) || has_keyword(line))
 }
 
 /// Returns the data of a drag event if it carries files.

@@ -3,15 +3,18 @@
 mod dialog;
 mod web_page;
 
+use crate::page::common::browser::task_runs::Browser;
 use crate::page::common::browser::{PageSession, RunSlot, yield_now};
 use crate::page::common::dom::clipboard::{self, CopyResult};
 use crate::page::common::dom::generated_file::{Content, File};
 use crate::page::common::dom::url;
+use crate::page::common::message::open_request::UrlChange;
 use crate::page::common::message::take_once::TakeOnce;
 use crate::page::common::message::tools::ShareMsg;
 use crate::page::common::message::{Dialog, Msg, Selection};
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::download;
+use crate::page::learn::dropped_lesson::{self, UNNAMED_FILE};
 use raftglass_embed::{Panel, Speed};
 use raftglass_run::share::{
     Agreement, Export, Selected, SharedRun, View, to_file, to_fragment_with, to_plain_fragment, with_script,
@@ -20,6 +23,9 @@ use raftglass_run::{ImportMetadata, OpenResult};
 use raftglass_script::script::Script;
 use raftglass_sim::{Place, ReplayError, World};
 use raftglass_text as text;
+use raftglass_view::learn::learning::Learning;
+use raftglass_view::learn::mode::has_single_run;
+use raftglass_view::share::first_input::FirstInput;
 use raftglass_view::share::saved_page::PageContent;
 use wasm_bindgen_futures::spawn_local;
 use web_page::Saving;
@@ -31,8 +37,11 @@ pub struct Share {
     state: State,
     /// The script that produced the run, shared for its explanatory text and questions.
     script: Option<Script>,
-    /// The open task, which a saved web page contains instead of the run.
+    /// The open task, which a link and a saved web page contain instead of the run.
     task: Option<PageContent>,
+    task_link: Option<AttrValue>,
+    /// Whether the user has chosen the link to their own run of the task.
+    shares_attempt: bool,
     saving_page: Saving,
     /// Whether the dialog offers the storyboard of a lesson or challenge.
     pub has_storyboard: bool,
@@ -49,6 +58,10 @@ pub struct Share {
     /// The banner of a shared run, shown until the run is saved.
     banner: Option<BannerText>,
     _link_in_url: Option<LinkInUrl>,
+    /// The watch for the input that saves a shared run; `None` after it, and on a page with a single run.
+    first_input: Option<FirstInput>,
+    /// Whether saving a shared run makes its lesson a task of this tab.
+    has_lesson: bool,
 }
 
 #[derive(Default)]
@@ -109,6 +122,7 @@ impl Share {
         let banner = banner_text(run.session);
         Share {
             _link_in_url: banner.as_ref().and_then(|_| url::run_fragment()).map(LinkInUrl),
+            first_input: (banner.is_some() && !has_single_run(&url::options())).then(FirstInput::default),
             banner,
             ..Share::default()
         }
@@ -131,7 +145,9 @@ impl Share {
     ) {
         self.copied = None;
         self.saving_page.clear();
-        (self.script, self.task) = (script, task);
+        let task_link = task.as_ref().and_then(PageContent::task_link);
+        self.task_link = task_link.map(|link| format!("{}{link}", url::page_url()).into());
+        (self.script, self.task, self.shares_attempt) = (script, task, false);
         match start_export(run, branches) {
             Some(Ok(export)) => self.advance_export(export, run.on),
             Some(Err(error)) => run.notice(error.to_string()),
@@ -139,12 +155,8 @@ impl Share {
         }
     }
 
-    /// Returns the query of an exercise. Its link opens the exercise, because its run shows nothing of it.
-    fn exercise_query(&self) -> Option<&str> {
-        match &self.task {
-            Some(PageContent::Query(query)) if self.is_exercise => Some(query),
-            _ => None,
-        }
+    fn link<'a>(&'a self, ready: &'a Ready) -> &'a AttrValue {
+        self.task_link.as_ref().filter(|_| !self.shares_attempt).unwrap_or(&ready.link)
     }
 
     /// Runs one slice of the export, then schedules the next or builds the link and the file.
@@ -160,10 +172,7 @@ impl Share {
             }
             Ok(true) => {
                 let run = export.into_run();
-                let link = match self.exercise_query() {
-                    Some(query) => format!("{}?{query}", url::page_url()),
-                    None => format!("{}#{}", url::page_url(), to_fragment_with(&run, self.script.as_ref())),
-                };
+                let link = format!("{}#{}", url::page_url(), to_fragment_with(&run, self.script.as_ref()));
                 let file = with_script(to_file(&run), self.script.as_ref());
                 let too_large = run.has_too_many_actions() || run.is_too_large(&file);
                 State::Ready(Box::new(Ready { run, link: link.into(), file: file.into(), too_large }))
@@ -199,7 +208,7 @@ impl Share {
             }
             (ShareMsg::Copy, State::Ready(ready)) => {
                 let on = run.on.clone();
-                clipboard::copy(&ready.link, &self.field, move |result| {
+                clipboard::copy(self.link(ready), &self.field, move |result| {
                     on.emit(ShareMsg::Copied(result).into())
                 });
             }
@@ -215,10 +224,12 @@ impl Share {
                 run.on.emit(Msg::Dialog(Some(Dialog::Share)));
             }
             (ShareMsg::Copied(copied), _) => self.copied = Some(*copied),
+            (ShareMsg::ToggleAttempt, _) => (self.shares_attempt, self.copied) = (!self.shares_attempt, None),
             (ShareMsg::SaveInBrowser, _) => {
-                let on = run.on.clone();
+                self.first_input = None;
+                let (on, is_of_task) = (run.on.clone(), self.has_lesson);
                 spawn_local(async move {
-                    let slot = RunSlot::new().await;
+                    let slot = RunSlot::new(is_of_task).await;
                     on.emit(ShareMsg::RunSlot(TakeOnce::new(slot)).into());
                 });
             }
@@ -233,8 +244,21 @@ impl Share {
         }
     }
 
-    pub fn refresh(&mut self, run: &RunState) {
+    pub fn refresh(&mut self, run: &RunState, learning: &mut Learning) {
         self.banner = banner_text(run.session);
+        if self.first_input.take_if(|input| input.has_occurred(run.session, learning)).is_some() {
+            run.on.emit(ShareMsg::SaveInBrowser.into());
+        }
+        // A reload finds the lesson's script by the URL, as that of a dropped file.
+        let lesson = learning
+            .shared_lesson()
+            .filter(|_| url::history().is_some() && !has_single_run(&learning.options));
+        self.has_lesson = lesson.is_some();
+        if let Some(lesson) = lesson.filter(|_| run.session.run().is_some()) {
+            let query = dropped_lesson::store(UNNAMED_FILE, &lesson.script);
+            run.on.emit(Msg::Url(UrlChange::Replace(Some(query))));
+            learning.adopt_shared_lesson(&Browser, run.session.run());
+        }
     }
 
     pub fn banner(&self, on: &Callback<Msg>) -> Html {

@@ -7,7 +7,7 @@
 use super::directives::DIRECTIVE_PREFIX;
 use super::link::script_in_fragment;
 use raftglass_input as typed;
-use raftglass_script::script::{self, Line, PlayerState, Script, ScriptPlayer};
+use raftglass_script::script::{self, PlayerState, Script, ScriptPlayer};
 use raftglass_sim::{Place, World};
 use std::fmt::Write as _;
 
@@ -21,25 +21,21 @@ const MAX_SCRIPT_BYTES: usize = 100_000;
 /// fast.
 const MAX_REPLAY_EVENTS: u64 = 200_000;
 
-/// Returns whether a script contains narration or questions for its readers.
-#[must_use]
-pub fn has_narration(script: &Script) -> bool {
-    script.lines.iter().any(Line::is_text)
-}
-
-/// Appends `script` to the text of a shared run, if it has narration or questions and is at most 100,000
-/// bytes long.
+/// Appends `script` to the text of a shared run, unless it is a plain run or longer than 100,000 bytes.
 #[must_use]
 pub fn with_script(mut text: String, script: Option<&Script>) -> String {
-    let Some(script) = script.filter(|script| has_narration(script)) else { return text };
-    let lines = script.to_string();
+    let lines = script.filter(|script| script.is_for_readers()).map(Script::to_string).unwrap_or_default();
     if lines.len() <= MAX_SCRIPT_BYTES {
-        for line in lines.lines() {
-            // Writing into a String cannot fail.
-            let _ = writeln!(text, "{DIRECTIVE_PREFIX}{SCRIPT_KEYWORD} {line}");
-        }
+        attach(&mut text, &lines);
     }
     text
+}
+
+pub(super) fn attach(text: &mut String, script: &str) {
+    for line in script.lines() {
+        // Writing into a String cannot fail.
+        let _ = writeln!(text, "{DIRECTIVE_PREFIX}{SCRIPT_KEYWORD} {line}");
+    }
 }
 
 /// Extracts the attached script from a run file or from a file that contains a link. Returns `None` if there
@@ -52,14 +48,14 @@ pub fn script_in_file(bytes: &[u8]) -> Option<Script> {
         .or_else(|| script_in_fragment(&decoded))
 }
 
-/// Extracts the attached script from the text of a shared run. Returns `None` if it is missing, invalid, or
-/// has no narration or questions.
+/// Extracts the attached script from the text of a shared run. Returns `None` if it is missing, invalid, or a
+/// plain run.
 #[must_use]
 pub(super) fn script_in_text(text: &str) -> Option<Script> {
     let lines =
         text.lines().filter_map(|line| line.strip_prefix(DIRECTIVE_PREFIX)?.strip_prefix(SCRIPT_KEYWORD));
     let lines: Vec<&str> = lines.map(|line| line.strip_prefix(' ').unwrap_or(line)).collect();
-    Script::parse(&lines.join("\n")).ok().filter(has_narration)
+    Script::parse(&lines.join("\n")).ok().filter(Script::is_for_readers)
 }
 
 /// Replays `script` until it reaches the state of `world`, and returns its playback state there: at the first

@@ -34,8 +34,8 @@ pub fn to_fragment(run: &SharedRun) -> String {
     to_fragment_with(run, None)
 }
 
-/// Encodes a run as a URL fragment, without the leading `#`. Attaches `script`, which produced the run, if it
-/// has narration or questions.
+/// Encodes a run as a URL fragment, without the leading `#`. Attaches `script`, which produced the run, unless it
+/// is a plain run.
 #[must_use]
 pub fn to_fragment_with(run: &SharedRun, script: Option<&Script>) -> String {
     pack(&with_script(to_link_text(run), script))
@@ -49,7 +49,7 @@ pub fn to_plain_fragment(run: &SharedRun, script: Option<&Script>) -> String {
 }
 
 /// Compresses `text` and encodes it as a fragment with version, length and checksum.
-fn pack(text: &str) -> String {
+pub(super) fn pack(text: &str) -> String {
     let compressed = deflate(text.as_bytes());
     let mut bytes = Vec::with_capacity(compressed.len() + 8);
     write_length(compressed.len(), &mut bytes);
@@ -83,7 +83,7 @@ pub fn script_in_fragment(fragment: &str) -> Option<Script> {
 }
 
 /// Decodes and decompresses the part of a link after `run=`.
-fn unpack(packed: &str) -> Result<String, ShareError> {
+pub(super) fn unpack(packed: &str) -> Result<String, ShareError> {
     if packed.len() > MAX_LINK_BYTES {
         return Err(ShareError::TooLarge);
     }

@@ -9,7 +9,7 @@ use super::link::from_text;
 use super::serialize::VERSION;
 use super::shared_run::{SharedBranch, SharedRun};
 use super::view_settings::View;
-use raftglass_input::{self as typed, is_space};
+use raftglass_input::{self as typed, NotText, is_space};
 use raftglass_script::script::{self, Line, Script, ScriptError};
 use raftglass_sim::{Actions, Digest, ENGINE, Place, Record, Setup};
 
@@ -35,9 +35,42 @@ impl FromFile {
 ///
 /// # Errors
 /// Returns [`ShareError`] if the file is too large, is not text, or has no valid run or script. In a script, each
-/// nonzero duration needs a unit.
+/// nonzero duration needs a unit, and the title must be readable.
 pub fn from_file(bytes: &[u8]) -> Result<FromFile, ShareError> {
-    parse_file(bytes, Script::parse_typed)
+    let contents = parse_file(bytes, Script::parse_typed)?;
+    if let FromFile::Script(script) = &contents {
+        check_title(script, bytes)?;
+    }
+    Ok(contents)
+}
+
+/// Parses a script that a page names or contains, by the rules of [`from_file`]. A record or a saved run is a script too.
+///
+/// # Errors
+/// Returns [`ShareError`] if the file is too large, is not text, or has invalid lines.
+pub fn script_from_file(bytes: &[u8]) -> Result<Script, ShareError> {
+    if bytes.len() > MAX_FILE_BYTES {
+        return Err(ShareError::TooLarge);
+    }
+    let text = typed::decode(bytes)?;
+    // A record has its durations in microseconds, without a unit.
+    if script::parse(&script::strip_paste_artifacts(&text)).is_ok() {
+        return Script::parse(&text).map_err(ShareError::Script);
+    }
+    let script = Script::parse_typed(&text).map_err(ShareError::Script)?;
+    check_title(&script, bytes)?;
+    Ok(script)
+}
+
+/// Fails if the title has undecodable bytes. Other comments may have them, since readers never see those.
+fn check_title(script: &Script, bytes: &[u8]) -> Result<(), NotText> {
+    let is_garbled = script.title().is_some_and(|title| title.contains(char::REPLACEMENT_CHARACTER));
+    // Valid UTF-8 may contain the replacement character itself.
+    if is_garbled && str::from_utf8(bytes).is_err() {
+        let empty_lines = script.lines.iter().take_while(|line| **line == Line::Empty).count();
+        return Err(NotText::Legacy { line: empty_lines + 1 });
+    }
+    Ok(())
 }
 
 /// Parses a file like [`from_file`], but reads a duration without a unit as microseconds. Students may have answered

@@ -3,7 +3,7 @@
 use super::support::{export_with, export_world, random_run};
 use raftglass_run::share::{
     Agreement, FromFile, MAX_FILE_BYTES, Reopening, ScriptExecution, ShareError, SharedRun, View, from_file,
-    from_fragment, to_file, to_fragment,
+    from_fragment, from_graded_file, script_from_file, to_file, to_fragment,
 };
 use raftglass_script::script::{self, Script};
 use raftglass_sim::{Micros, Place, World};
@@ -128,4 +128,30 @@ fn a_run_with_many_branches_is_opened_again() {
     assert!(!run.is_too_large(&file));
     assert_eq!(from_file(file.as_bytes()), Ok(FromFile::Run(Box::new(run.clone()))));
     assert_eq!(from_fragment(&to_fragment(&run)), Some(Ok(run)));
+}
+
+#[test]
+fn a_hosted_script_needs_units_unless_it_is_a_record() {
+    let Err(ShareError::Script(errors)) = script_from_file(b"elect S1\nwait 2000\n> Done.") else { panic!() };
+    assert_eq!(errors.iter().map(|error| error.line).collect::<Vec<_>>(), [2]);
+
+    let script = Script::parse("elect S1\ntimer S2 2ms\nwait 1ms").unwrap();
+    let run = SharedRun::of(raftglass_script::script::run(&script).unwrap().record().clone());
+    let record = Script::of(&run.branches[0].record).to_string().replace("2ms", "2000");
+    assert!(Script::parse_typed(&record).is_err(), "{record}");
+    for text in [record, to_file(&run)] {
+        assert_eq!(script_from_file(text.as_bytes()), Ok(Script::parse(&text).unwrap()));
+    }
+}
+
+#[test]
+fn a_title_in_a_code_page_is_refused_but_another_comment_is_not() {
+    let comment = &b"// Wer wird gew\xe4hlt?\r\n"[..];
+    let titled = [b"\r\n", comment, b"elect S1\r\n"].concat();
+    assert_eq!(from_file(&titled), Err(ShareError::OldEncoding { line: 2 }));
+    assert_eq!(script_from_file(&titled), Err(ShareError::OldEncoding { line: 2 }));
+    assert!(from_graded_file(&titled).is_ok());
+    for bytes in [[b"// Title\n", comment, b"elect S1"].concat(), "// \u{fffd}\nelect S1".into()] {
+        assert!(from_file(&bytes).is_ok() && script_from_file(&bytes).is_ok());
+    }
 }

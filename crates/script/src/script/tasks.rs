@@ -6,6 +6,7 @@ pub(super) mod figure;
 pub(super) mod goal_blockers;
 pub(super) mod goal_mistakes;
 pub(super) mod goals;
+pub(super) mod kind;
 pub(super) mod match_run_to_lesson;
 pub(super) mod permanent_entries;
 pub(super) mod quiz;

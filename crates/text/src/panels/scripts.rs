@@ -80,6 +80,11 @@ pub fn mistake_at(mistake: &ScriptError) -> String {
     t!("Line {line}, column {column}", line = mistake.line, column = mistake.error.column)
 }
 
+/// Warns that a link's script runs despite `mistake`, a duration without a unit.
+pub fn read_as_microseconds(mistake: &str) -> String {
+    t!("{mistake} This link runs with microseconds.", mistake)
+}
+
 /// Describes a syntax error, including what is expected unless that is a long list.
 pub fn mistake(mistake: &ScriptError) -> String {
     let found = match &mistake.error.found {

@@ -174,6 +174,9 @@ pub fn share_agreement(agreement: &Agreement) -> String {
 pub const SHARE_TITLE: Label = label!("Share this run");
 pub const GATHERING: Label = label!("Preparing the link…");
 pub const LINK: Label = label!("Link");
+pub const TASK_LINK_ABOUT: Label =
+    label!("The link opens this task at its start, without your answers or actions.");
+pub const SHARE_ATTEMPT: Label = label!("Link to my own run instead");
 pub const COPY_LINK: Label = label!("Copy link");
 pub const COPIED_LINK: Label = label!("Copied");
 /// Confirmation for screen readers that the link to the run was copied.

@@ -31,7 +31,7 @@ use raftglass_embed::{Options, PRACTICE, Part, RULES, ScriptSource};
 use raftglass_node::store::Storage;
 use raftglass_practice::QuestionFilter;
 use raftglass_run::Session;
-use raftglass_script::script::Script;
+use raftglass_script::script::{Script, with_units};
 use raftglass_text::learn::challenges::{self, ChallengeCard};
 use raftglass_text::learn::lessons;
 use start::BranchStart;
@@ -62,9 +62,10 @@ pub struct Learning {
     /// The score of the series of exam questions, which the page keeps up to date.
     pub question_score: Option<Score>,
     expectations: ExpectationReporter,
-    /// Whether a lesson, challenge or question has changed the cluster (slow timers, crashes), so that it has
-    /// to be restored afterwards.
+    /// Whether the cluster is to be restored, because its task was closed with its slow timers and faults.
     needs_recovery: bool,
+    /// Whether the host page has started the playback, which then does not count as the reader's playing on.
+    pub is_played_by_host: bool,
     /// Whether the run was opened for a task, unlike a shared run whose script has questions.
     is_task_run: bool,
     /// Whether the task was closed, and the run goes on without it.
@@ -110,6 +111,7 @@ impl Learning {
     /// Returns the open task or the run's script for the HTML that embeds the page: a built-in one as a URL, any
     /// other as text. Returns `None` if there is neither.
     pub fn script_source(&self) -> Option<ScriptSource> {
+        let as_text = |script: &Script| ScriptSource::Text(with_units(&script.to_string()));
         let player = self.player.as_ref();
         let challenge = match &self.task {
             Some(OpenTask::Challenge(challenge)) => Some(&challenge.view.loaded),
@@ -125,10 +127,10 @@ impl Learning {
         Some(match (challenge, player.and_then(Player::lesson)) {
             (Some(loaded), _) => match loaded.card {
                 Some(card) => ScriptSource::Url(challenges::address_of(card.name)),
-                None => ScriptSource::Text(loaded.challenge.script.to_string()),
+                None => as_text(&loaded.challenge.script),
             },
             (None, Some(lesson)) => ScriptSource::Url(lessons::address_of(lesson.name)),
-            (None, None) => ScriptSource::Text(self.script()?.to_string()),
+            (None, None) => as_text(&self.script()?),
         })
     }
 
@@ -170,10 +172,31 @@ impl Learning {
         self.player.as_mut().filter(|player| !player.is_over())
     }
 
+    /// Returns whether a replay of the past stops at the script's position.
+    pub fn stops_replay(&self) -> bool {
+        self.player.as_ref().is_some_and(|player| !player.is_over()) || self.waits_at_last_step()
+    }
+
+    fn waits_at_last_step(&self) -> bool {
+        !self.is_played_by_host && self.player.as_ref().is_some_and(Player::holds_last_step)
+    }
+
     /// Returns whether the script is paused for the reader, and the reader has not changed the run.
-    pub fn awaits_reader(&mut self, session: &Session<impl Storage>) -> bool {
-        self.running_player()
-            .is_some_and(|player| player.is_paused() && (session.is_past() || player.is_in_sync(session)))
+    pub fn awaits_reader(&self, session: &Session<impl Storage>) -> bool {
+        let is_waiting =
+            |player: &Player| player.is_paused() && (session.is_past() || player.is_in_sync(session));
+        self.stops_replay() && self.player.as_ref().is_some_and(is_waiting)
+    }
+
+    /// Leaves the last step if the script waits there. Returns `true` if it still does, because the run's history is
+    /// not loaded yet.
+    fn play_on(&mut self, run: &mut TaskRun<impl Platform>) -> bool {
+        if self.waits_at_last_step()
+            && let Some(player) = &mut self.player
+        {
+            player.play_on(run);
+        }
+        self.waits_at_last_step()
     }
 
     /// Returns the player if its script can continue from the displayed moment.
@@ -207,16 +230,14 @@ impl Learning {
         if run.session.is_past() {
             return false;
         }
-        let played = self.active_player(run).map(|player| player.advance(run, elapsed_ms)).is_some();
-        self.recover_if_finished(run);
-        played
+        self.recover_if_needed(run);
+        self.play_on(run) || self.active_player(run).map(|player| player.advance(run, elapsed_ms)).is_some()
     }
 
     /// Steps to the script's next event, action or line. Returns `false` if no script is running.
     pub fn step(&mut self, run: &mut TaskRun<impl Platform>) -> bool {
-        let played = self.active_player(run).map(|player| player.step_once(run.session)).is_some();
-        self.recover_if_finished(run);
-        played
+        self.recover_if_needed(run);
+        self.play_on(run) || self.active_player(run).map(|player| player.step_once(run.session)).is_some()
     }
 
     /// Updates the card's view model.
@@ -224,6 +245,7 @@ impl Learning {
         if run.travel.is_some() && std::mem::take(&mut self.undoes_restart) {
             run.discard_restart();
         }
+        self.is_played_by_host &= run.playing;
         let step = self.player.as_mut().and_then(|player| {
             player.follow(run);
             self.tried_other_action &= !run.playing;
@@ -296,21 +318,13 @@ impl Learning {
 
     /// Returns whether the cluster is restored to normal operation after the task.
     fn recovers(&self) -> bool {
-        self.task.is_some() || self.player.as_ref().is_some_and(|player| player.mode.end != End::Unchanged)
+        self.task.is_some()
+            || self.player.as_ref().is_some_and(|player| player.mode.end == End::HeldThenRecovered)
     }
 
-    /// Restores the cluster to normal operation once the lesson, challenge or question is over.
-    fn recover_if_finished(&mut self, run: &mut TaskRun<impl Platform>) {
-        let ended = |player: &Player| {
-            player.has_ended()
-                && !player.has_diverged()
-                && !player.is_fast_forwarding()
-                && (player.mode.end != End::RecoverOnPlay || run.playing)
-        };
-        let finished = self.task.is_none() && self.player.as_ref().is_none_or(ended);
-        if self.recovers() && !finished {
-            self.needs_recovery = true;
-        } else if !run.session.is_past() && std::mem::take(&mut self.needs_recovery) {
+    /// Restores the cluster to normal operation if its lesson, challenge or question was closed.
+    fn recover_if_needed(&mut self, run: &mut TaskRun<impl Platform>) {
+        if self.task.is_none() && !run.session.is_past() && std::mem::take(&mut self.needs_recovery) {
             for action in run.session.world().recovery() {
                 // Ignore failures: a server with an unreadable disk cannot restart.
                 self.recovery_actions += usize::from(run.session.act(action).is_ok());

@@ -1,38 +1,27 @@
 //! Decides what a script is: how it is shown, resumed and ended.
 
 use raftglass_embed::{Options, Part, Persist, SCRIPT_END};
-use raftglass_run::share::has_narration;
-use raftglass_script::script::{Concept, Detail, Line, Script, Subject};
+use raftglass_script::script::{Concept, Detail, Line, Script, ScriptKind, Subject};
 use raftglass_sim::Micros;
 
 #[cfg(test)]
 mod tests;
 
-/// The source of a script.
+/// The reason why a script plays.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Origin {
+    /// An author's script, from any file, link or element. Its lines decide what it is.
+    Author,
     /// A lesson of the course.
     BuiltIn,
-    /// A built-in lesson's mistake, or a built-in challenge's solution.
-    BuiltInDemo,
-    /// The solution of a custom challenge.
-    CustomSolution,
-    /// An attempt at a custom challenge, replayed with correct Raft.
-    CustomReplay,
-    /// The lines that set up a challenge or an exam question.
+    /// A lesson's mistake, a challenge's solution, or the replay of an attempt with correct Raft.
+    Demo,
+    /// The lines that set up a challenge, an exam question or *Write the rules*, or a run that is watched from there.
     Exercise,
     /// The lines that set up a playable figure, or its solution.
     Playable,
-    /// *Write the rules*, or a run that is watched from there.
-    Rules,
-    /// A file that was dropped on the page, or is packed into a saved page.
-    Dropped,
-    /// A file that `script-url` or `src` names, or the script in a shared run.
-    Linked,
-    /// The parameter `script`, or the element's content.
-    Inline,
-    /// The script panel, or the host's `reset`.
-    Direct,
+    /// The script panel, the host's `reset`, or a shared free run.
+    Simulator,
 }
 
 /// The presentation of a script. Each variant includes the one before it.
@@ -61,14 +50,15 @@ pub enum Resume {
     Always,
 }
 
-/// The fate of the script's faults and timers at its end.
+/// The behaviour of the cluster after the script's last line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum End {
-    Unchanged,
-    /// Stopped servers restart, and the network and timers become normal.
-    Recover,
-    /// The last text describes the faults, so the cluster recovers only when it plays on.
-    RecoverOnPlay,
+    /// It runs on like any other cluster.
+    Free,
+    /// The last step keeps it as the script left it. Playing on or acting starts a detour.
+    Held,
+    /// Like `Held`, and that detour ends the script's faults.
+    HeldThenRecovered,
 }
 
 /// The fate of the reader's own actions when the script continues.
@@ -100,73 +90,62 @@ impl Mode {
     /// Returns the mode of a script that is fast-forwarded to the virtual time `at`, on a page with these `options`.
     #[must_use]
     pub fn of(script: &Script, origin: Origin, at: Micros, options: &Options) -> Mode {
-        let lines = &script.lines;
-        let has_text = has_narration(script);
-        let has_prompts = lines.iter().any(|line| matches!(line, Line::Prompt(_)));
-        let is_built_in = matches!(origin, Origin::BuiltIn | Origin::BuiltInDemo);
-        let is_custom = matches!(origin, Origin::Linked | Origin::Inline | Origin::Direct);
-        let is_figure = options.embed && options.panels.is_none();
-        let shows_every_text = has_text && at == Micros::ZERO;
-        // A page with a single run keeps that run on a reload, and its host may continue with the cluster.
-        let is_linked_exercise = matches!(origin, Origin::Linked | Origin::Inline)
-            && has_prompts
-            && at != SCRIPT_END
-            && !has_single_run(options);
-        let is_task = match origin {
-            Origin::Linked | Origin::Inline => has_questions(script) || is_linked_exercise,
-            Origin::Direct => false,
-            _ => true,
+        let (kind, has_questions) = (script.kind(), has_questions(script));
+        let is_authored = origin == Origin::Author;
+        let is_custom = is_authored || origin == Origin::Simulator;
+        let is_embedded = options.embed && options.panels.is_none();
+        // With `at` or `panels`, the host asks for the cluster instead of the steps.
+        let has_steps = match kind {
+            ScriptKind::Lesson => has_questions || at != SCRIPT_END,
+            ScriptKind::PlainRun => false,
+            _ => at == Micros::ZERO && options.panels.is_none(),
         };
-
-        // The simulator hides nothing.
-        let chooses_picture =
-            (is_custom || origin == Origin::CustomSolution) && !Concept::hidden_in(lines).is_empty();
-        let look = if is_built_in
-            || is_linked_exercise
-            || matches!(origin, Origin::Dropped | Origin::CustomReplay)
-            || question_lines(lines).next().is_some()
+        let shows_steps = has_steps && (is_authored || is_custom && is_embedded);
+        let look = if matches!(origin, Origin::BuiltIn | Origin::Demo)
+            || shows_steps && kind == ScriptKind::Lesson
+            || question_lines(&script.lines).next().is_some()
         {
             Look::Lesson
-        } else if is_figure && is_custom && shows_every_text || chooses_picture {
+        } else if shows_steps || is_custom && !Concept::hidden_in(&script.lines).is_empty() {
             Look::Steps
-        } else if has_prompts {
+        } else if script.lines.iter().any(|line| matches!(line, Line::Prompt(_))) {
             Look::Prompts
-        } else if is_figure {
+        } else if is_embedded {
             Look::Notes
         } else {
             Look::Simulator
         };
         let end = match origin {
-            Origin::BuiltIn | Origin::Dropped | Origin::Linked if is_task && at != SCRIPT_END => End::Recover,
-            Origin::Exercise => End::Recover,
-            Origin::BuiltInDemo | Origin::CustomSolution | Origin::CustomReplay => End::RecoverOnPlay,
-            _ => End::Unchanged,
+            Origin::Demo => End::HeldThenRecovered,
+            _ if at == SCRIPT_END => End::Free,
+            Origin::BuiltIn | Origin::Author if look == Look::Lesson => End::HeldThenRecovered,
+            Origin::Author if has_steps => End::Held,
+            _ => End::Free,
         };
-        let resume = if !is_task {
-            Resume::Cluster
-        } else if end != End::Unchanged
-            || matches!(origin, Origin::Rules | Origin::Playable)
-            || options.hide.has(Part::Exits)
-        {
-            Resume::Always
-        } else {
-            Resume::UntilEnd
+        // A page with a single run keeps its cluster on a reload, unless there are answers to keep.
+        let keeps_cluster = !has_steps || has_single_run(options) && !has_questions;
+        let resume = match origin {
+            Origin::Simulator => Resume::Cluster,
+            Origin::Author if keeps_cluster => Resume::Cluster,
+            Origin::Author | Origin::BuiltIn if at == SCRIPT_END && !options.hide.has(Part::Exits) => {
+                Resume::UntilEnd
+            }
+            _ => Resume::Always,
         };
         let reader_actions = match origin {
-            Origin::Exercise | Origin::Rules | Origin::Playable => ReaderActions::Kept,
-            Origin::Dropped | Origin::Linked | Origin::Inline | Origin::Direct => ReaderActions::Tried,
-            _ => ReaderActions::Discarded,
+            Origin::Exercise | Origin::Playable => ReaderActions::Kept,
+            Origin::Author | Origin::Simulator => ReaderActions::Tried,
+            Origin::BuiltIn | Origin::Demo => ReaderActions::Discarded,
         };
         Mode {
             look,
             resume,
             end,
             reader_actions,
-            is_pinned: is_task || has_questions(script) || options.panels.is_none() && shows_every_text,
-            explains_violations: is_built_in
-                || origin == Origin::Playable
-                || lines.iter().any(shows_consequences),
-            has_text,
+            is_pinned: resume != Resume::Cluster || has_questions || has_steps && options.panels.is_none(),
+            explains_violations: matches!(origin, Origin::BuiltIn | Origin::Demo | Origin::Playable)
+                || script.lines.iter().any(shows_consequences),
+            has_text: script.has_text(),
         }
     }
 }

@@ -3,23 +3,25 @@
 mod card;
 mod detour;
 mod history;
+mod last_step;
 pub(super) mod lesson;
 mod playback;
 mod position;
 mod trial;
 
 use super::lesson_bookmark::Bookmark;
-use super::mode::{Look, Mode, Origin};
+use super::mode::{Look, Mode};
 use super::script_start::{LoadedChallenge, ScriptStart, Task, resume_point};
 use crate::timeline::Position;
 use detour::{Departure, Relation};
 use history::{Pause, StepHistory};
+use last_step::LastStep;
 use lesson::LessonState;
 use raftglass_embed::Options;
 use raftglass_node::store::Storage;
 use raftglass_run::share::performance_at;
 use raftglass_run::{Pace, Session};
-use raftglass_script::script::{Line, PlayerState, QuizQuestion, Script, ScriptPlayer};
+use raftglass_script::script::{Line, PlayerState, QuizQuestion, Script, ScriptKind, ScriptPlayer};
 use raftglass_sim::{BranchId, Micros};
 use raftglass_text::learn::lessons::Lesson;
 use std::cell::OnceCell;
@@ -42,6 +44,8 @@ pub struct Player {
     position: Position,
     relation: Relation,
     departure: Option<Departure>,
+    /// The state in which the script has left the cluster; `None` until it is done.
+    last_step: Option<LastStep>,
     /// The key of the untouched script, computed on first use.
     key: OnceCell<Option<Vec<QuizQuestion>>>,
     /// Whether the host's actions may have changed which answers the run shows as correct.
@@ -104,6 +108,7 @@ impl Player {
             position: Position::default(),
             relation: Relation::AtScript,
             departure: None,
+            last_step: None,
             key: OnceCell::new(),
             has_host_actions: false,
             action_lines: OnceCell::new(),
@@ -135,7 +140,11 @@ impl Player {
     /// Creates a player for the script of a shared run, at the line that the run has reached. Returns `None`
     /// if the run has diverged from the script or is too long to replay.
     pub fn resume(script: &Script, session: &Session<impl Storage>, options: &Options) -> Option<Player> {
-        let start = ScriptStart::custom(Rc::new(script.clone()), Origin::Linked, None, Micros::ZERO, options);
+        let shared = Rc::new(script.clone());
+        let start = match script.kind() {
+            ScriptKind::Lesson => ScriptStart::authored(shared, None, Micros::ZERO, options),
+            _ => ScriptStart::new(shared, None),
+        };
         let start = ScriptStart { shows_panel: false, ..start };
         let mut player = Player::new(performance_at(script, session.world())?, start, options);
         player.record_state(session);
@@ -151,10 +160,9 @@ impl Player {
         (!self.has_reader_actions).then_some(self.position.actions.len())
     }
 
-    /// Returns whether the script was stopped, or is done and shows no question or verdict that the reader
-    /// may still be reading.
-    pub fn has_ended(&self) -> bool {
-        self.stopped || self.is_done() && (self.mode.look == Look::Lesson || self.lesson_state.is_idle())
+    /// Returns whether the reader has answered a question, or changed the cluster while the script had a step.
+    pub fn has_reader_input(&self) -> bool {
+        self.has_reader_actions || self.is_on_detour() || self.lesson_state.has_answer()
     }
 
     /// Returns whether the script was stopped, has failed, or is done.
@@ -260,6 +268,9 @@ impl Player {
         self.lesson_state.record_guess(&self.script_player, session.world());
         if self.is_paused() {
             self.paused_after = session.world().notification_count();
+        }
+        if self.is_done() && self.last_step.is_none() {
+            self.last_step = Some(LastStep::of(session.world(), self.mode.end));
         }
         self.record_step();
     }

@@ -1,5 +1,6 @@
 //! The picture of a lesson's step or of a challenge: the parts that it includes, and those that it highlights.
 
+use super::player::lesson::prose;
 use crate::common::views::{LogView, ServerView};
 use crate::stage::reason::Reason;
 use crate::stage::service::{Clients, Parts, Values};
@@ -130,12 +131,27 @@ impl Scene {
     /// Returns the picture of a lesson that waits at `text`, which begins at index `line`.
     #[must_use]
     pub fn at(lines: &[Line], line: usize, text: &str, world: &World) -> Scene {
+        let is_question = matches!(lines.get(line), Some(Line::Question(_)));
+        Scene::with_highlights(lines, line, text, is_question, world)
+    }
+
+    fn with_highlights(
+        lines: &[Line],
+        line: usize,
+        text: &str,
+        is_open_question: bool,
+        world: &World,
+    ) -> Scene {
         let mut scene = Scene::after(lines, line);
         scene.service.clients =
             if scene.details.contains(&Detail::Client) { Clients::Latest } else { Clients::Hidden };
-        scene.service.hides_conclusions = matches!(lines.get(line), Some(Line::Question(_)))
-            && !scene.details.contains(&Detail::Conclusions);
-        let previous = same_moment(lines, line).find(|line| line.is_text() || matches!(line, Line::Show(_)));
+        scene.service.hides_conclusions = is_open_question && !scene.details.contains(&Detail::Conclusions);
+        // A prompt is shown together with the note before it.
+        let is_prompt = matches!(lines.get(line), Some(Line::Prompt(_)));
+        let previous = same_moment(lines, line).find(|line| match line {
+            Line::Prose(_) => !is_prompt,
+            _ => line.is_text() || matches!(line, Line::Show(_)),
+        });
         let is_first_text = matches!(previous, Some(Line::Show(_)));
         for subject in subjects(lines, line) {
             match *subject {
@@ -180,7 +196,21 @@ impl Scene {
         if let Some(challenge) = Challenge::with_optional_goals(script) {
             return Scene::of_challenge(&challenge, challenge.goals.len());
         }
-        Scene::at(&script.lines, script.lines.len(), "", world)
+        Scene::at_last_step(&script.lines, world)
+    }
+
+    /// Returns the picture of a lesson's or figure's last step: that of its last text, unless a `show` line follows.
+    pub(super) fn at_last_step(lines: &[Line], world: &World) -> Scene {
+        let last = lines.iter().rposition(|line| line.is_text() || matches!(line, Line::Show(_)));
+        let Some(last) = last.filter(|last| lines[*last].is_text()) else {
+            let after_show = last.map_or(0, |show| show + 1);
+            return Scene::at(lines, after_show, "", world);
+        };
+        let is_note = |line: &&Line| matches!(line, Line::Prose(_));
+        let paragraph = last + 1 - lines[..=last].iter().rev().take_while(is_note).count()..last + 1;
+        let is_same_moment = !lines[last..].iter().any(Line::changes_cluster);
+        let text = if is_same_moment { prose(lines, &paragraph) } else { String::new() };
+        Scene::with_highlights(lines, paragraph.start.min(last), &text, false, world)
     }
 
     /// Returns the CSS classes of the page.

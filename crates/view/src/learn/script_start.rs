@@ -16,6 +16,8 @@ use std::rc::Rc;
 #[derive(Clone)]
 pub struct ScriptStart {
     pub script: Rc<Script>,
+    /// Whether the script comes from its author's file, link or element, and not from the simulator.
+    pub is_authored: bool,
     pub play_mode: PlayMode,
     /// The virtual time to which the script is fast-forwarded.
     pub at: Micros,
@@ -52,6 +54,7 @@ impl ScriptStart {
     pub fn new(script: Rc<Script>, previous_run: Option<RunId>) -> ScriptStart {
         ScriptStart {
             script,
+            is_authored: false,
             play_mode: PlayMode::Watch,
             at: Micros::ZERO,
             until: None,
@@ -80,17 +83,12 @@ impl ScriptStart {
         matches!(&self.task, Some(Task::Challenge(loaded) | Task::Solution(loaded)) if loaded.challenge.is_playable())
     }
 
-    /// Creates the options for a script from a file, a URL or a shared run. It is a task if its [`Mode`] resumes.
-    pub fn custom(
-        script: Rc<Script>,
-        origin: Origin,
-        file: Option<&str>,
-        at: Micros,
-        options: &Options,
-    ) -> ScriptStart {
-        let is_task = Mode::of(&script, origin, at, options).resume != Resume::Cluster;
-        let lesson = CustomLesson { file: file.map(Rc::from), resume_at: None, origin };
+    /// Creates the options for an author's lesson, figure or plain run. It is a task if its [`Mode`] resumes.
+    pub fn authored(script: Rc<Script>, file: Option<&str>, at: Micros, options: &Options) -> ScriptStart {
+        let is_task = Mode::of(&script, Origin::Author, at, options).resume != Resume::Cluster;
+        let lesson = CustomLesson { file: file.map(Rc::from), resume_at: None };
         ScriptStart {
+            is_authored: true,
             at,
             task: is_task.then_some(Task::CustomLesson(lesson)),
             ..ScriptStart::new(script, None)
@@ -121,28 +119,24 @@ impl ScriptStart {
     pub fn mode(&self, options: &Options) -> Mode {
         let origin = match &self.task {
             _ if self.is_playable() => Origin::Playable,
-            None => Origin::Direct,
+            None if !self.is_authored => Origin::Simulator,
+            None | Some(Task::CustomLesson(_)) => Origin::Author,
             Some(Task::Lesson(_)) => Origin::BuiltIn,
-            Some(Task::Mistake(_)) => Origin::BuiltInDemo,
-            Some(Task::CustomLesson(custom)) => custom.origin,
-            Some(Task::Solution(loaded)) if loaded.card.is_some() => Origin::BuiltInDemo,
-            Some(Task::Solution(_)) if self.is_replay() => Origin::CustomReplay,
-            Some(Task::Solution(_)) => Origin::CustomSolution,
-            Some(Task::Challenge(_) | Task::Question(_)) => Origin::Exercise,
-            Some(Task::Rules | Task::RulesRun) => Origin::Rules,
+            Some(Task::Mistake(_) | Task::Solution(_)) => Origin::Demo,
+            Some(Task::Challenge(_) | Task::Question(_) | Task::Rules | Task::RulesRun) => Origin::Exercise,
         };
         Mode::of(&self.script, origin, self.at, options)
     }
 
     /// Returns the options for restarting the script.
     pub fn restarted(&self) -> ScriptStart {
-        let ScriptStart { at, until, autoplay, shows_panel, ref script, ref task, .. } = *self;
+        let ScriptStart { is_authored, at, until, autoplay, shows_panel, ref script, ref task, .. } = *self;
         let task = task.clone().map(|task| match task {
             Task::Lesson(mark) => Task::Lesson(Bookmark::at(mark.lesson, 0)),
             Task::CustomLesson(custom) => Task::CustomLesson(CustomLesson { resume_at: None, ..custom }),
             task => task,
         });
-        let again = ScriptStart { task, ..ScriptStart::new(script.clone(), None) };
+        let again = ScriptStart { is_authored, task, ..ScriptStart::new(script.clone(), None) };
         if at == SCRIPT_END { ScriptStart { at, until, autoplay, shows_panel, ..again } } else { again }
     }
 
@@ -242,7 +236,6 @@ pub struct CustomLesson {
     /// The point at which to resume: the step, and the number of the chosen answer for each question (0 if
     /// unanswered).
     pub resume_at: Option<(usize, Vec<usize>)>,
-    pub origin: Origin,
 }
 
 /// A challenge whose script has been loaded.

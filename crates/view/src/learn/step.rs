@@ -65,7 +65,7 @@ pub struct StepView {
     pub solution: Option<Vec<(String, bool)>>,
     /// The built-in challenge whose solution is shown.
     pub challenge: Option<&'static ChallengeCard>,
-    /// Whether the cluster is restored to normal operation when the lesson ends.
+    /// Whether the card says that the lesson's faults end after its last step.
     pub recovers: bool,
 }
 

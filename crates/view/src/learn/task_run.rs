@@ -3,6 +3,7 @@
 use super::platform::Platform;
 use super::script_start::{Launch, ScriptStart, Task};
 use raftglass_run::{RunId, Session, Travel};
+use raftglass_script::script::Script;
 use raftglass_sim::{Action, Place};
 use raftglass_text::Label;
 use raftglass_text::learn::challenges::ChallengeCard;
@@ -34,6 +35,8 @@ pub enum Effect {
     },
     /// Opens a saved run with its task.
     OpenSaved(RunId),
+    /// Opens the lesson or challenge of a shared run at its start, like a dropped file.
+    OpenShared(Script),
     OpenOwnRun,
     OpenRules,
     /// Fetches and resumes the built-in task that is stored with the run, if any.
@@ -48,6 +51,7 @@ pub enum Effect {
     RaiseScriptPanel,
     ClearSelection,
     Notice(Label),
+    Warning(String),
     BriefNotice(Label),
     /// Resets the views, because time has passed without being shown.
     Jump,
@@ -67,6 +71,15 @@ impl<P: Platform> TaskRun<'_, P> {
     pub(super) fn remember_attempt(&self) {
         if let Some(id) = self.session.run() {
             self.platform.remember_attempt(id);
+        }
+    }
+
+    /// Applies these actions, except those that the cluster refuses, such as a restart from an unreadable disk.
+    pub(super) fn act_all(&mut self, actions: Vec<Action>) {
+        if let Some(travel) = &mut self.travel {
+            for action in actions {
+                let _ = travel.act(self.session, action);
+            }
         }
     }
 

@@ -6,7 +6,7 @@
 use super::attempt_key;
 use super::learning::SuspendedAttempt;
 use super::lesson_bookmark::Bookmark;
-use super::mode::{Origin, Resume, has_single_run};
+use super::mode::{Resume, has_single_run};
 use super::own_work::has_own_work;
 use super::platform::Platform;
 use super::resumption::StoredTask;
@@ -45,6 +45,8 @@ pub struct Visit {
     /// The last score of the open attempt that was sent to the host page.
     pub(super) reported_score: RefCell<Option<Score>>,
     pub(super) suspended_attempt: RefCell<Option<SuspendedAttempt>>,
+    /// A warning about the URL's script, until its run has opened.
+    pub warning: RefCell<Option<String>>,
 }
 
 impl Visit {
@@ -52,6 +54,7 @@ impl Visit {
     pub fn leave_url(&self) {
         self.url_script.take();
         self.url_start.take();
+        self.warning.take();
     }
 }
 
@@ -60,8 +63,6 @@ pub struct UrlScript<'a> {
     pub script: Script,
     /// The URL of the script's file; empty for an inline script.
     pub url: &'a str,
-    /// Whether the file was dropped on the page, or is packed into it.
-    pub is_dropped: bool,
 }
 
 impl UrlScript<'_> {
@@ -101,7 +102,7 @@ impl UrlScript<'_> {
     }
 
     fn start(self, options: &Options) -> ScriptStart {
-        let UrlScript { script, url, is_dropped } = self;
+        let UrlScript { script, url } = self;
         if let Some(challenge) = Challenge::with_optional_goals(&script) {
             return ScriptStart::of_challenge(
                 Rc::new(LoadedChallenge { challenge, card: ChallengeCard::at(url) }),
@@ -117,15 +118,8 @@ impl UrlScript<'_> {
                 ..ScriptStart::of_task(script, Task::Lesson(Bookmark::at(lesson, 0)), None)
             };
         }
-        let origin = if is_dropped {
-            Origin::Dropped
-        } else if url.is_empty() {
-            Origin::Inline
-        } else {
-            Origin::Linked
-        };
-        let start = ScriptStart::custom(Rc::new(script), origin, name_of_file(url), at, options);
-        ScriptStart { autoplay, shows_panel: options.panels.is_none() && !is_dropped, ..start }
+        let start = ScriptStart::authored(Rc::new(script), name_of_file(url), at, options);
+        ScriptStart { autoplay, shows_panel: options.panels.is_none(), ..start }
     }
 }
 

@@ -1,6 +1,7 @@
 //! Reads the content of a page from *Save as a web page*, as data. `www/single_file/pack.js` writes it.
 
-use raftglass_script::script::with_units;
+use raftglass_run::share::SharedTask;
+use raftglass_script::script::{Script, with_units};
 use raftglass_text::share::web_page as text;
 use std::collections::BTreeMap;
 
@@ -19,6 +20,19 @@ pub enum PageContent {
 }
 
 impl PageContent {
+    /// Returns the query or fragment of a link that opens the task at its beginning, or `None` for a run.
+    #[must_use]
+    pub fn task_link(&self) -> Option<String> {
+        match self {
+            PageContent::Query(query) => Some(format!("?{query}")),
+            PageContent::Script { name, text } => {
+                let task = SharedTask { name: name.clone(), script: Script::parse(text).ok()? };
+                Some(format!("#{}", task.to_fragment()))
+            }
+            PageContent::Run(_) => None,
+        }
+    }
+
     /// Returns the content of a saved page, or `None` for any other file.
     ///
     /// # Errors

@@ -7,8 +7,7 @@ pub mod steps;
 mod tests;
 
 use crate::common::shape::escaped;
-use raftglass_run::share::has_narration;
-use raftglass_script::script::{Challenge, Line, Review, Script};
+use raftglass_script::script::{Challenge, Review, Script};
 use raftglass_text::{self as text, share::storyboard as labels};
 use raftglass_trace::{Pause, block_on};
 
@@ -68,12 +67,6 @@ impl Storyboard {
     }
 }
 
-/// Returns whether a script is a lesson or a challenge, that is, whether it has texts for a reader, goals or buttons.
-#[must_use]
-pub fn is_lesson_or_challenge(script: &Script) -> bool {
-    has_narration(script) || script.lines.iter().any(Line::starts_attempt)
-}
-
 /// Runs a lesson or challenge for at most `max_events` events, and renders its storyboard.
 ///
 /// # Errors
@@ -93,7 +86,7 @@ pub async fn storyboard_in_pieces(
     max_events: u64,
     pause: &mut impl Pause,
 ) -> Result<Storyboard, String> {
-    if !is_lesson_or_challenge(script) {
+    if !script.is_for_readers() {
         return Err(labels::NO_STEPS.to_string());
     }
     let challenge = Challenge::with_optional_goals(script);

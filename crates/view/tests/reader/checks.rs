@@ -259,7 +259,7 @@ impl Reader {
         let was_running = self.is_running() && !self.is_demonstration();
         let is_interrupted_figure = is_stored && was_running && options.embed;
         let position = self.player().filter(|player| player.is_paused()).map(Player::step);
-        if !is_stored || self.tab.case.route == Route::Inline && !was_running {
+        if !is_stored {
             self.answers.clear();
         }
         self.tab.reload();

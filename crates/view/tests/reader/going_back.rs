@@ -164,7 +164,7 @@ fn an_answer_at_a_prompt_adds_no_step() {
 #[test]
 fn page_up_returns_to_a_note_whose_card_has_gone() {
     let script = Script::parse("raftglass servers=3\n> Before.\nwait 500ms\n> After.").unwrap();
-    let mut tab = Tab::new(&Case { file: String::new(), route: Route::Inline, query: "" }, script);
+    let mut tab = Tab::new(&Case { file: String::new(), route: Route::Host, query: "" }, script);
     tab.play(PATIENCE);
     let note = screen(&tab);
     press(&mut tab, Press::Next);

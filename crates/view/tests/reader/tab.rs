@@ -195,8 +195,7 @@ impl Tab {
         let run = self.last_run.clone().filter(is_stored);
         let stored = run.as_ref().and_then(|run| StoredTask::of(&self.browser, run));
         let url = if let Some(ScriptSource::Url(url)) = &options.script { url } else { "" };
-        let source =
-            UrlScript { script: self.script.clone(), url, is_dropped: self.case.route == Route::Dropped };
+        let source = UrlScript { script: self.script.clone(), url };
         let launch = source.launch(&self.browser, &options, stored.as_ref(), None);
         let fate = run.as_ref().and_then(|run| launch.fate_of(&self.browser, run, &options, !options.embed));
         if fate == Some(StoredRun::Reopen) {
@@ -318,6 +317,7 @@ impl Tab {
                     let start = ScriptStart::continuing(load(&format!("www/{path}")), task, previous_run);
                     self.launch(start.replacing(self.session.run().cloned()));
                 }
+                Effect::Warning(text) => self.notices.push(text),
                 Effect::RunSlice => self.send(TaskMsg::RunSlice),
                 Effect::Notice(text) => self.notices.push(text.to_string()),
                 // These change only the page around the task.
@@ -329,6 +329,7 @@ impl Tab {
                 | Effect::Jump => {}
                 // These need the page's own code for opening runs, which only the page tests cover.
                 Effect::OpenSaved(_)
+                | Effect::OpenShared(_)
                 | Effect::OpenOwnRun
                 | Effect::OpenRules
                 | Effect::ResumeStoredTask(_)
@@ -381,7 +382,7 @@ impl Tab {
         self.session.ignore_past_violations();
         if !self.call(|learning, run| learning.advance(run, FRAME_MS)) {
             let travel = self.travel.as_mut().unwrap();
-            if self.session.is_past() && self.learning.running_player().is_some() {
+            if self.session.is_past() && self.learning.stops_replay() {
                 travel.advance_to_head(&mut self.session, FRAME_MS, SPEED);
                 self.playing &= self.session.is_past() || !self.learning.awaits_reader(&self.session);
             } else {

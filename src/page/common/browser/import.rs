@@ -4,13 +4,14 @@ use super::lock::{Locked, TabLock, lock};
 use super::page_session::{
     EVENTS_PER_SLICE, HEADROOM, PageSession, ProgressCallback, new_run_id, remember_as_last,
 };
+use super::task_runs::new_task_run_id;
 use super::web_storage::WebStorage;
 use super::{rescue, wait};
 use js_sys::{Reflect, Uint8Array};
 use raftglass_node::store::StorageError;
 use raftglass_run::RunId;
 use raftglass_run::share::{
-    FromFile, Import, MAX_FILE_BYTES, ShareError, from_file, from_fragment, has_narration, script_in_file,
+    FromFile, Import, MAX_FILE_BYTES, ShareError, from_file, from_fragment, script_in_file,
     script_in_fragment,
 };
 use raftglass_script::script::Script;
@@ -76,8 +77,8 @@ pub async fn import(
     }
 }
 
-/// Decodes the run or script in a link or file. Also returns the script that produced the run, if that has
-/// explanatory text for readers.
+/// Decodes the run or script in a link or file. Also returns the script that produced the run, if that is
+/// more than a plain run.
 async fn decode(source: ImportSource) -> Result<(FromFile, Option<Script>), ShareError> {
     match source {
         ImportSource::Fragment(fragment) => {
@@ -90,7 +91,7 @@ async fn decode(source: ImportSource) -> Result<(FromFile, Option<Script>), Shar
             let bytes = Uint8Array::new(&bytes).to_vec();
             let contents = from_file(&bytes)?;
             let script = match &contents {
-                FromFile::Script(script) => Some(script.clone()).filter(has_narration),
+                FromFile::Script(script) => Some(script.clone()).filter(Script::is_for_readers),
                 FromFile::Run(_) => script_in_file(&bytes),
             };
             Ok((contents, script))
@@ -107,12 +108,13 @@ pub struct RunSlot {
 }
 
 impl RunSlot {
-    /// Generates a run ID and acquires its lock.
+    /// Generates the ID of a task's run or of an own run, and acquires its lock.
     ///
     /// # Errors
     /// Returns a [`StorageError`] if localStorage is unavailable.
-    pub async fn new() -> Result<RunSlot, StorageError> {
-        let (storage, run) = (WebStorage::local()?, new_run_id());
+    pub async fn new(is_of_task: bool) -> Result<RunSlot, StorageError> {
+        let (storage, run) =
+            (WebStorage::local()?, if is_of_task { new_task_run_id() } else { new_run_id() });
         match lock(&run, &storage).await {
             Locked::Here(permit) => Ok(RunSlot { storage, run, permit }),
             // No other tab can hold the lock of a new ID.

@@ -57,6 +57,8 @@ pub enum RunSource {
 pub enum UrlChange {
     /// No change: the history entry already describes the run.
     Keep,
+    /// Removes the open task from the current history entry, and keeps the link in its fragment.
+    KeepLink,
     /// A new history entry without the task, if one is open. Otherwise no change.
     LeaveTask,
     /// A new history entry for a task. Holds its query parameter, such as `lesson=figure-8`, or `None` for a

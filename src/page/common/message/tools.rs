@@ -106,6 +106,8 @@ pub enum ShareMsg {
     ContinueExport,
     Copy,
     Copied(CopyResult),
+    /// Switches between the link to the open task and that to the user's own run of it.
+    ToggleAttempt,
     Save,
     /// Opens the dialog, and saves the file as soon as it is ready.
     Download,

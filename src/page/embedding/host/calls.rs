@@ -83,6 +83,7 @@ impl dyn Hosted {
         Call { number: call_id, method }: Call,
     ) {
         let PanelContext { run, timeline, safety } = context;
+        let was_playing = run.playback.playing;
         match method {
             // The host page may have started listening only now.
             Method::Hello => {
@@ -101,6 +102,7 @@ impl dyn Hosted {
             }
             Method::Step => {
                 run.playback.playing = false;
+                self.learning().is_played_by_host = true;
                 self.step(context);
             }
             Method::Seek { at } => {
@@ -130,6 +132,10 @@ impl dyn Hosted {
                     self.learning().options.paused = !run.playback.playing;
                 }
             }
+        }
+        let is_playing = context.run.playback.playing;
+        if !was_playing || !is_playing {
+            self.learning().is_played_by_host = is_playing;
         }
         // Send the resulting events before the reply.
         self.notify_host(context);

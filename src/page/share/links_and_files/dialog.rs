@@ -30,7 +30,9 @@ pub fn progress_view((done, total): (u64, u64), on: &Callback<Msg>) -> Html {
 /// Renders the share dialog with the finished link and file.
 pub fn ready(share: &Share, ready: &Ready, on: &Callback<Msg>) -> Html {
     let (field, copied) = (&share.field, share.copied);
-    let Ready { run, link, too_large, .. } = ready;
+    let Ready { run, too_large, .. } = ready;
+    let link = share.link(ready);
+    let is_task_link = share.task_link.is_some() && !share.shares_attempt;
     let length = link.chars().count();
     let long = length > LONG_LINK_CHARS;
     let end = run.branches.first().map_or(0, |branch| branch.end.at.0);
@@ -55,7 +57,7 @@ pub fn ready(share: &Share, ready: &Ready, on: &Callback<Msg>) -> Html {
     html! {
         <div class="share">
             { dialog_header(text::SHARE_TITLE, on) }
-            if !is_local && share.exercise_query().is_none() {
+            if !is_local && share.task_link.is_none() {
                 <p>{ text::shares(end) }</p>
             }
             if *too_large {
@@ -67,7 +69,16 @@ pub fn ready(share: &Share, ready: &Ready, on: &Callback<Msg>) -> Html {
                     aria-describedby="link-length" onfocus={select_all} />
                 { Button { class: copy_class, ..Button::new(copy_label, ShareMsg::Copy.into()) }.view(on) }
             </div>
-            <p id="link-length" class={if long { "hint long" } else { "hint" }}>{ text::link_length(length, long) }</p>
+            <p id="link-length" class={if long { "hint long" } else { "hint" }}>
+                { if is_task_link && !long { text::TASK_LINK_ABOUT.to_string() } else { text::link_length(length, long) } }
+            </p>
+            // The run of an exercise shows nothing of it.
+            if share.task_link.is_some() && !share.is_exercise {
+                <label class="check">
+                    <input type="checkbox" checked={share.shares_attempt} onchange={on.reform(|_| ShareMsg::ToggleAttempt.into())} />
+                    { text::SHARE_ATTEMPT }
+                </label>
+            }
             if is_local {
                 <p class="hint long">{ text::embedding::LOCAL_URL }</p>
             }

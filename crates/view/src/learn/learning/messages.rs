@@ -7,10 +7,13 @@ use crate::learn::message::TaskMsg;
 use crate::learn::mode::has_single_run;
 use crate::learn::platform::Platform;
 use crate::learn::resumption::{self, StoredTask};
+use crate::learn::script_origin;
 use crate::learn::script_start::{LoadedChallenge, ScriptStart, Task};
 use crate::learn::step::StepContent;
 use crate::learn::task::TaskNote;
 use crate::learn::task_run::{Effect, TaskRun};
+use raftglass_script::script::ScriptKind;
+use raftglass_sim::Micros;
 use std::rc::Rc;
 
 impl Learning {
@@ -54,7 +57,7 @@ impl Learning {
             (_, Some(OpenTask::Rules | OpenTask::Question(_))) => {}
             (msg, None) => self.handle_lesson_message(run, msg),
         }
-        self.recover_if_finished(run);
+        self.recover_if_needed(run);
     }
 
     /// Stops the script. If it belongs to a lesson, challenge or question, the cluster continues to run from
@@ -63,6 +66,9 @@ impl Learning {
         if self.recovers() {
             run.go_to_present();
             run.playing = true;
+            // The detour from the last step has ended the script's faults, and any others are the reader's.
+            self.needs_recovery =
+                !self.player.as_ref().is_some_and(|player| player.is_done() && player.is_on_detour());
         }
         // A script that has reached its end does not count as stopped.
         if let Some(player) = self.running_player() {
@@ -156,14 +162,27 @@ impl Learning {
         });
     }
 
+    /// Plays the run's script from its beginning.
+    fn restart_script(&self, run: &mut TaskRun<impl Platform>) {
+        let Some(script) = self.script() else { return };
+        let is_shared = self.source_script.is_some() && !script_origin::is_in_url(run.platform, &script);
+        let is_task = !matches!(script.kind(), ScriptKind::Figure | ScriptKind::PlainRun);
+        let is_single_run = has_single_run(&self.options);
+        if is_shared && is_task && !is_single_run {
+            return run.emit(Effect::OpenShared(script));
+        }
+        let start = if self.source_script.is_some() && is_single_run {
+            ScriptStart::authored(Rc::new(script), None, Micros::ZERO, &self.options)
+        } else {
+            ScriptStart::new(Rc::new(script), run.id())
+        };
+        run.emit(Effect::Open(start.into()));
+    }
+
     /// Handles a message of a lesson's card.
     fn handle_lesson_message(&mut self, run: &mut TaskRun<impl Platform>, msg: &TaskMsg) {
         if let TaskMsg::Restart = msg {
-            if let Some(script) = self.script() {
-                let previous_run = run.session.run().cloned();
-                run.emit(Effect::Open(ScriptStart::new(Rc::new(script), previous_run).into()));
-            }
-            return;
+            return self.restart_script(run);
         }
         self.tried_other_action = false;
         if !run.panels_open && self.scene.is_some() {

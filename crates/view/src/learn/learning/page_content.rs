@@ -1,7 +1,8 @@
-//! Describes the open task for *Save as a web page*, and for grading.
+//! Describes the open task for its link and its saved page, and for grading.
 
 use super::{Learning, OpenTask, TaskScript};
-use crate::learn::mode::has_questions;
+use crate::learn::mode::{Look, has_questions};
+use crate::learn::player::Player;
 use crate::learn::script_start::Task;
 use crate::share::grading::Assignment;
 use crate::share::saved_page::PageContent;
@@ -38,17 +39,20 @@ impl Learning {
             .then(|| Assignment::of_scripts(name, [script]))
     }
 
-    /// Returns the content of a page that opens this task at its beginning, or `None` if no task is open.
+    /// Returns the content of a page or link that opens this task at its beginning, or `None` if no task is open.
     pub fn page_content(&self) -> Option<PageContent> {
-        self.kind().filter(|_| self.is_task_run)?;
+        let has_steps = |player: &Player| player.start.is_authored && player.mode.look >= Look::Steps;
+        if self.is_closed || self.kind().is_none() && !self.player.as_ref().is_some_and(has_steps) {
+            return None;
+        }
         let task = match &self.task {
-            Some(OpenTask::Challenge(challenge)) => Task::Challenge(challenge.view.loaded.clone()),
-            Some(OpenTask::Rules) => Task::Rules,
-            Some(OpenTask::Question(_)) | None => self.player.as_ref()?.start.task.clone()?,
+            Some(OpenTask::Challenge(challenge)) => Some(Task::Challenge(challenge.view.loaded.clone())),
+            Some(OpenTask::Rules) => Some(Task::Rules),
+            Some(OpenTask::Question(_)) | None => self.player.as_ref()?.start.task.clone(),
         };
-        let custom_name = match (task.url_parameter(), &task) {
+        let custom_name = match (task.as_ref().and_then(Task::url_parameter), &task) {
             (Some(query), _) => return Some(PageContent::Query(query)),
-            (_, Task::CustomLesson(custom)) => custom.file.as_deref().map(str::to_owned),
+            (_, Some(Task::CustomLesson(custom))) => custom.file.as_deref().map(str::to_owned),
             _ => None,
         };
         let TaskScript { script, name, .. } = self.task_script()?;

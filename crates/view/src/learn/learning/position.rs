@@ -35,7 +35,7 @@ impl Learning {
         // The first position is the one at which the run has opened.
         let has_moved = self.saved_step.replace((step, is_over)).is_some();
         if has_moved
-            && player.mode.look == Look::Lesson
+            && player.mode.look >= Look::Steps
             && player.solution_of().is_none()
             && let Some(run) = run
         {

@@ -7,6 +7,7 @@ use crate::learn::platform::Platform;
 use crate::learn::player::Player;
 use crate::learn::prompt::{PromptedAction, Target};
 use crate::learn::scene::{Phase, Scene};
+use crate::learn::step::StepContent;
 use crate::learn::task_run::{Effect, TaskRun};
 use raftglass_sim::{Action, World};
 
@@ -68,6 +69,9 @@ impl Learning {
         let shows_other_moment = step.between_steps || step.diverged || step.is_earlier;
         if shows_other_moment {
             return Some(Scene::after(lines, step.line));
+        }
+        if matches!(step.content, StepContent::End(_)) && player.has_left(world) {
+            return Some(Scene::at_last_step(lines, world));
         }
         Some(Scene::at(lines, step.line, step.text(), world))
     }

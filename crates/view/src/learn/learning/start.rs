@@ -2,14 +2,13 @@
 
 use super::{Learning, OpenTask};
 use crate::learn::challenge::ChallengeTask;
-use crate::learn::mode::{End, Look, Resume, has_single_run};
+use crate::learn::mode::{Look, Resume, has_single_run};
 use crate::learn::platform::Platform;
 use crate::learn::player::Player;
-use crate::learn::script_start::{ScriptStart, Task, resume_point};
+use crate::learn::script_start::{CustomLesson, ScriptStart, Task, resume_point};
 use crate::learn::task_run::{Effect, TaskRun};
 use crate::learn::{resumption, script_origin};
 use raftglass_node::store::StorageError;
-use raftglass_run::share::has_narration;
 use raftglass_run::{MemoryOnlyReason, OpenResult, Persistence, RunId};
 use raftglass_script::script::Script;
 use raftglass_sim::Micros;
@@ -48,6 +47,9 @@ impl Learning {
         if !requested.as_ref().is_some_and(|start| start.continues_attempt) {
             learning.visit.reported_score.take();
         }
+        if let Some(warning) = learning.visit.warning.take() {
+            run.emit(Effect::Warning(warning));
+        }
         if let Some(player) = resumed {
             run.playing &= !player.is_paused();
             run.emit(Effect::SetFigureScript(player.start.restarted()));
@@ -59,6 +61,22 @@ impl Learning {
             run.emit(Effect::ResumeStoredTask(id));
         }
         learning
+    }
+
+    /// Returns the lesson that plays in a shared run, if any.
+    pub fn shared_lesson(&self) -> Option<&ScriptStart> {
+        let start = &self.player.as_ref().filter(|_| self.start.is_none() && !self.is_closed)?.start;
+        start.task.is_some().then_some(start)
+    }
+
+    /// Makes the [shared lesson](Learning::shared_lesson) the task of the run, which has just been saved.
+    pub fn adopt_shared_lesson(&mut self, platform: &impl Platform, run: Option<&RunId>) {
+        let (Some(player), Some(start)) = (&self.player, self.shared_lesson()) else { return };
+        let resume_at = Some((player.step().0, player.choices()));
+        let task = Some(Task::CustomLesson(CustomLesson { file: None, resume_at }));
+        self.start = Some(ScriptStart { task, ..start.clone() });
+        self.is_task_run = true;
+        self.save_position(platform, run);
     }
 
     fn begin(&mut self, start: &Rc<ScriptStart>, run: &mut TaskRun<impl Platform>) {
@@ -115,8 +133,6 @@ impl Learning {
             Some(Task::Question(posed)) => Some(OpenTask::Question(posed.clone())),
             _ => None,
         };
-        // A lesson that was shared at its end keeps its cluster as it is.
-        self.needs_recovery = player.mode.end != End::Unchanged && !player.has_ended();
         self.player = Some(player);
     }
 
@@ -128,7 +144,7 @@ impl Learning {
         // A figure that starts later shows only its cluster, and so does one whose task has ended.
         let shows_texts =
             !has_single_run(&self.options) || self.options.at.is_none() && platform.task_of(run).is_none();
-        self.offers_replay = self.interrupted_at.is_some() || has_narration(&script) && shows_texts;
+        self.offers_replay = self.interrupted_at.is_some() || script.has_text() && shows_texts;
         if self.offers_replay {
             self.source_script = Some((*script).clone());
         }

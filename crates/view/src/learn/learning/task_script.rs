@@ -4,7 +4,6 @@ use super::{Learning, OpenTask};
 use crate::learn::player::Player;
 use crate::learn::script_start::LoadedChallenge;
 use crate::learn::visit::dropped_file;
-use crate::share::storyboard::is_lesson_or_challenge;
 use raftglass_run::student_result::name_of_file;
 use raftglass_script::script::{Line, Script};
 
@@ -40,7 +39,7 @@ impl Learning {
             return None;
         }
         let script = challenge.map(|loaded| loaded.challenge.script.clone()).or_else(|| self.script());
-        let script = script.filter(is_lesson_or_challenge)?;
+        let script = script.filter(Script::is_for_readers)?;
         let lesson = self.player.as_ref().and_then(Player::lesson).map(|lesson| (lesson.title, lesson.name));
         let (title, name) = match lesson.or_else(|| challenge?.card.map(|card| (card.title, card.name))) {
             Some((title, name)) => (Some(title.to_string()), Some(name.to_owned())),

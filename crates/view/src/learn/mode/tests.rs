@@ -1,54 +1,50 @@
-use super::End::{Recover, RecoverOnPlay, Unchanged};
-use super::Look::{Lesson, Notes, Prompts, Simulator, Steps};
-use super::Origin::*;
+use super::End::{Free, Held, HeldThenRecovered as Recovered};
+use super::Look::{Lesson, Notes, Prompts, Steps};
+use super::Origin::{Author, BuiltIn, Demo, Exercise};
 use super::Resume::{Always, Cluster, UntilEnd};
 use super::*;
 
 const PLAIN: &str = "elect S1";
 const NOTE: &str = "> A note.\nelect S1";
+const SHOW: &str = "elect S1\nshow votes";
 const PROMPT: &str = "! Crash S1.\ncrash S1";
 const OPEN_QUESTION: &str = "? Why?";
 const QUIZ: &str = "? Who leads?\n+ S1\n- S2";
 
 #[test]
 fn mode_follows_from_script_origin_and_options() {
+    let (panel, simulator) = (Origin::Simulator, Look::Simulator);
     #[rustfmt::skip]
     let table = [
-        // script       origin          query                   look       resume    end            pinned
-        (PLAIN,         Linked,         "",                     Simulator, Cluster,  Unchanged,     false),
-        (PLAIN,         Linked,         "embed",                Notes,     Cluster,  Unchanged,     false),
-        (NOTE,          Dropped,        "",                     Lesson,    Always,   Recover,       true),
-        (NOTE,          Linked,         "",                     Simulator, Cluster,  Unchanged,     true),
-        (NOTE,          Inline,         "",                     Simulator, Cluster,  Unchanged,     true),
-        (NOTE,          Linked,         "embed",                Steps,     Cluster,  Unchanged,     true),
-        (NOTE,          Direct,         "embed",                Steps,     Cluster,  Unchanged,     true),
-        (NOTE,          Linked,         "embed&at=end",         Notes,     Cluster,  Unchanged,     false),
-        (NOTE,          Linked,         "embed&panels=logs",    Simulator, Cluster,  Unchanged,     false),
-        (PROMPT,        Dropped,        "",                     Lesson,    Always,   Recover,       true),
-        (PROMPT,        Linked,         "",                     Lesson,    Always,   Recover,       true),
-        (PROMPT,        Inline,         "",                     Lesson,    UntilEnd, Unchanged,     true),
-        (PROMPT,        Direct,         "",                     Prompts,   Cluster,  Unchanged,     true),
-        (PROMPT,        Linked,         "at=end",               Prompts,   Cluster,  Unchanged,     false),
-        (PROMPT,        Linked,         "persist=named&id=a",   Prompts,   Cluster,  Unchanged,     true),
-        (PROMPT,        Linked,         "embed",                Steps,     Cluster,  Unchanged,     true),
-        (PROMPT,        Inline,         "embed",                Steps,     Cluster,  Unchanged,     true),
-        (PROMPT,        Linked,         "embed&panels=logs",    Prompts,   Cluster,  Unchanged,     false),
-        (OPEN_QUESTION, Linked,         "",                     Simulator, Always,   Recover,       true),
-        (OPEN_QUESTION, Inline,         "embed",                Steps,     UntilEnd, Unchanged,     true),
-        (QUIZ,          Dropped,        "",                     Lesson,    Always,   Recover,       true),
-        (QUIZ,          Linked,         "",                     Lesson,    Always,   Recover,       true),
-        (QUIZ,          Linked,         "embed",                Lesson,    Always,   Recover,       true),
-        (QUIZ,          Linked,         "at=end",               Lesson,    UntilEnd, Unchanged,     true),
-        (QUIZ,          Inline,         "embed",                Lesson,    UntilEnd, Unchanged,     true),
-        (QUIZ,          Inline,         "embed&hide=exits",     Lesson,    Always,   Unchanged,     true),
-        (QUIZ,          Direct,         "embed",                Lesson,    Cluster,  Unchanged,     true),
-        (QUIZ,          BuiltIn,        "",                     Lesson,    Always,   Recover,       true),
-        (QUIZ,          BuiltIn,        "at=end",               Lesson,    UntilEnd, Unchanged,     true),
-        (NOTE,          BuiltInDemo,    "",                     Lesson,    Always,   RecoverOnPlay, true),
-        (NOTE,          CustomSolution, "",                     Simulator, Always,   RecoverOnPlay, true),
-        (NOTE,          CustomReplay,   "at=end",               Lesson,    Always,   RecoverOnPlay, true),
-        (PLAIN,         Exercise,       "at=end",               Simulator, Always,   Recover,       true),
-        (PLAIN,         Rules,          "",                     Simulator, Always,   Unchanged,     true),
+        // script       origin    query                 look       resume    end        pinned
+        (PLAIN,         Author,   "",                   simulator, Cluster,  Free,      false),
+        (PLAIN,         Author,   "embed",              Notes,     Cluster,  Free,      false),
+        (SHOW,          Author,   "",                   Steps,     Always,   Held,      true),
+        (NOTE,          Author,   "",                   Steps,     Always,   Held,      true),
+        (NOTE,          Author,   "embed",              Steps,     Cluster,  Held,      true),
+        (NOTE,          Author,   "persist=named&id=a", Steps,     Cluster,  Held,      true),
+        (NOTE,          Author,   "embed&at=end",       Notes,     Cluster,  Free,      false),
+        (NOTE,          Author,   "panels=logs",        simulator, Cluster,  Free,      false),
+        (NOTE,          Author,   "embed&panels=logs",  simulator, Cluster,  Free,      false),
+        (NOTE,          panel,    "",                   simulator, Cluster,  Free,      true),
+        (NOTE,          panel,    "embed",              Steps,     Cluster,  Free,      true),
+        (PROMPT,        Author,   "",                   Lesson,    Always,   Recovered, true),
+        (PROMPT,        Author,   "embed",              Lesson,    Cluster,  Recovered, true),
+        (PROMPT,        Author,   "persist=named&id=a", Lesson,    Cluster,  Recovered, true),
+        (PROMPT,        Author,   "embed&panels=logs",  Lesson,    Cluster,  Recovered, false),
+        (PROMPT,        Author,   "at=end",             Prompts,   Cluster,  Free,      false),
+        (PROMPT,        panel,    "",                   Prompts,   Cluster,  Free,      true),
+        (OPEN_QUESTION, Author,   "",                   Lesson,    Always,   Recovered, true),
+        (QUIZ,          Author,   "",                   Lesson,    Always,   Recovered, true),
+        (QUIZ,          Author,   "embed",              Lesson,    Always,   Recovered, true),
+        (QUIZ,          Author,   "at=end",             Lesson,    UntilEnd, Free,      true),
+        (QUIZ,          Author,   "at=end&hide=exits",  Lesson,    Always,   Free,      true),
+        (QUIZ,          panel,    "embed",              Lesson,    Cluster,  Free,      true),
+        (QUIZ,          BuiltIn,  "",                   Lesson,    Always,   Recovered, true),
+        (QUIZ,          BuiltIn,  "at=end",             Lesson,    UntilEnd, Free,      true),
+        (NOTE,          Demo,     "",                   Lesson,    Always,   Recovered, true),
+        (NOTE,          Demo,     "at=end",             Lesson,    Always,   Recovered, true),
+        (PLAIN,         Exercise, "at=end",             simulator, Always,   Free,      true),
     ];
     for (script, origin, query, look, resume, end, is_pinned) in table {
         let (options, problems) = raftglass_embed::parse(&format!("script-url=a.raft&{query}"));

@@ -56,7 +56,9 @@ impl Player {
             verdict: state.verdict.clone(),
             score: if is_end { self.score() } else { None },
             content,
-            recovers: self.mode.end == End::Recover,
+            recovers: self.mode.end == End::HeldThenRecovered
+                && self.solution_of().is_none()
+                && self.mistake_of().is_none(),
             lesson: self.lesson(),
             mistake_of: self.mistake_of().map(|end| end.lesson),
             // `shown_step` adds the lines, since they depend on the displayed moment.

@@ -4,7 +4,7 @@
 //! waits at its position. Undo or another branch also make the run *diverge* from the script, but start no detour.
 
 use super::{Player, trial};
-use crate::learn::mode::{Look, ReaderActions};
+use crate::learn::mode::{End, Look, ReaderActions};
 use crate::learn::platform::Platform;
 use crate::learn::task_run::TaskRun;
 use crate::timeline::Position;
@@ -28,6 +28,8 @@ pub(super) enum Departure {
     Accepted,
     /// The reader is about to act at this position, which has normal timers.
     DetourPrepared(Position),
+    /// The same at a lesson's last step, whose faults end after the action.
+    RecoveryPrepared(Position),
     Detour(Position),
     /// The host page has run lines with which the script cannot continue.
     Host,
@@ -40,7 +42,7 @@ impl Player {
     }
 
     /// Returns whether there is a step to return to. That includes the last one, for as long as it is shown.
-    fn has_step(&self) -> bool {
+    pub(super) fn has_step(&self) -> bool {
         !self.is_over() || self.is_done() && self.mode.look >= Look::Steps && !self.lesson_state.closed
     }
 
@@ -72,9 +74,14 @@ impl Player {
         }
         let active = run.travel.as_ref().map(|travel| travel.active());
         if self.is_done() && (self.branch.is_none() || self.branch == active) {
-            // After the last step, the script's own branch may recover and play on.
+            // After the last step, the host or typed lines may move the script's own branch on.
             let head = run.travel.as_ref().and_then(|travel| travel.head(run.session, travel.active()));
             self.position = Position::of(head.unwrap_or(run.session.world()));
+        }
+        if let Some(Departure::RecoveryPrepared(start)) = &self.departure {
+            let has_acted = run.session.world().record().actions().len() > start.actions.len();
+            let start = if has_acted { self.end_faults_after_action(run) } else { start.clone() };
+            self.departure = Some(Departure::DetourPrepared(start));
         }
         let here = Position::of(run.session.world());
         let is_past = run.session.is_past();
@@ -121,18 +128,30 @@ impl Player {
             self.departure = Some(Departure::Accepted);
             return;
         }
-        let Some(travel) = &mut run.travel else { return };
+        if run.travel.is_none() {
+            return;
+        }
         // In the past, the first action starts the branch.
         if is_at_script {
-            travel.return_to(run.session, travel.active(), self.position.place, self.position.actions.len());
+            self.branch_off(run);
         }
-        for action in run.session.world().normal_timers() {
-            // A paused server refuses a new timer.
-            let _ = travel.act(run.session, action);
-        }
-        self.departure = Some(Departure::DetourPrepared(Position::of(run.session.world())));
+        run.act_all(run.session.world().normal_timers());
+        let start = Position::of(run.session.world());
+        let ends_faults = is_at_script && self.is_done() && self.mode.end == End::HeldThenRecovered;
+        self.departure = Some(if ends_faults {
+            Departure::RecoveryPrepared(start)
+        } else {
+            Departure::DetourPrepared(start)
+        });
         self.relation = Relation::OnDetour;
         run.playing = true;
+    }
+
+    /// Starts a branch at the script's position.
+    pub(super) fn branch_off(&self, run: &mut TaskRun<impl Platform>) {
+        if let Some(travel) = &mut run.travel {
+            travel.return_to(run.session, travel.active(), self.position.place, self.position.actions.len());
+        }
     }
 
     /// Lets the script continue with the actions of the host's lines, unless these have let time pass.

@@ -174,6 +174,10 @@ impl LessonState {
         }
     }
 
+    pub(super) fn has_answer(&self) -> bool {
+        self.guess.is_some() || !self.answers_given.is_empty()
+    }
+
     /// Returns whether there is no question, guess or verdict to show.
     pub fn is_idle(&self) -> bool {
         self.unanswered.is_none() && self.guess.is_none() && self.verdict.is_none()
@@ -338,6 +342,6 @@ pub(super) fn text_of(lines: &[Line], line: usize) -> String {
     }
 }
 
-pub(super) fn prose(lines: &[Line], range: &Range<usize>) -> String {
+pub(in crate::learn) fn prose(lines: &[Line], range: &Range<usize>) -> String {
     range.clone().map(|line| text_of(lines, line)).collect::<Vec<_>>().join(" ")
 }

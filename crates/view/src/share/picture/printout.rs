@@ -5,7 +5,7 @@ use crate::common::views;
 use crate::learn::scene::Scene;
 use crate::stage::board::Plan;
 use raftglass_embed::{Options, PRACTICE, RULES, SCRIPT_END, ScriptSource};
-use raftglass_script::script::{Challenge, Script};
+use raftglass_script::script::Challenge;
 use raftglass_sim::{Micros, Setup, World};
 use raftglass_text::learn::challenges::ChallengeCard;
 use raftglass_text::learn::lessons::Lesson;
@@ -64,10 +64,7 @@ pub fn printout(query: &str, file: Option<&[u8]>) -> Result<Printout, PrintError
 }
 
 fn draw_script(source: &[u8], at: Option<Micros>, title: Option<&str>) -> Option<Printout> {
-    if source.len() > raftglass_run::share::MAX_FILE_BYTES {
-        return None;
-    }
-    let script = Script::parse(&raftglass_input::decode(source).ok()?).ok()?;
+    let script = raftglass_run::share::script_from_file(source).ok()?;
     // A challenge ignores `at`, as in the web app. Its later lines are the solution.
     let challenge = Challenge::with_optional_goals(&script);
     let start = challenge.as_ref().map(Challenge::start);
