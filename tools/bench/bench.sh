@@ -110,14 +110,14 @@ build_simulator() {
   need_wasm && need_node
   say "Building the simulator natively and for wasm32: about 2 minutes the first time."
   cargo build --quiet --release --locked --example simulator_speed &&
-    for_wasm cargo build --quiet --release --locked --package raftglass --target "$WASM" --example simulator_speed &&
-    for_wasm cargo build --quiet --profile wasm-release --locked --package raftglass --target "$WASM" --example simulator_speed ||
+    cargo build --quiet --release --locked --package raftglass --target "$WASM" --example simulator_speed &&
+    cargo build --quiet --profile wasm-release --locked --package raftglass --target "$WASM" --example simulator_speed ||
     give_up "The simulator could not be built; cargo's message is above."
 }
 
 measure_simulator() {
   local wasm
-  wasm=$(wasm_target_folder)/$WASM
+  wasm=$(target_folder)/$WASM
   node tools/bench/bench-sim.mjs "$(target_folder)/release/examples/simulator_speed" \
     "$wasm/release/examples/simulator_speed.wasm" "$wasm/wasm-release/examples/simulator_speed.wasm" "$@"
 }
@@ -134,13 +134,13 @@ build_history() {
   need_wasm && need_node
   say "Building a run with its past natively and for wasm32: about 2 minutes the first time."
   cargo build --quiet --release --locked --example history_cost &&
-    for_wasm cargo build --quiet --profile wasm-release --locked --package raftglass --target "$WASM" --example history_cost ||
+    cargo build --quiet --profile wasm-release --locked --package raftglass --target "$WASM" --example history_cost ||
     give_up "The run could not be built; cargo's message is above."
 }
 
 measure_history() {
   node tools/bench/bench-history.mjs "$(target_folder)/release/examples/history_cost" \
-    "$(wasm_target_folder)/$WASM/wasm-release/examples/history_cost.wasm"
+    "$(target_folder)/$WASM/wasm-release/examples/history_cost.wasm"
 }
 
 # bench_scripts [LINES...]

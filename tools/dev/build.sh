@@ -4,7 +4,7 @@
 # trunk asks cargo to stay offline as it does itself, so what Cargo.lock names is fetched before: for wasm32, and for this
 # machine, where procedural macros and build scripts run.
 fetch_crates() {
-  local fetch=(for_wasm cargo fetch --quiet --locked --target "$WASM" --target "$(host_machine)")
+  local fetch=(cargo fetch --quiet --locked --target "$WASM" --target "$(host_machine)")
   "${fetch[@]}" --offline 2>/dev/null && return
   say "Downloading the crates of Cargo.lock: a few seconds."
   "${fetch[@]}" || give_up "cargo could not fetch what Cargo.lock names."
@@ -46,12 +46,12 @@ build_api() {
 build_package() {
   local package programs binding status=0
   package=$(target_folder)/api/raftglass
-  programs=$(wasm_target_folder)/$WASM/wasm-release
-  fetch_crates && for_wasm cargo rustc "${SMALL_BUILD[@]}" --lib --crate-type cdylib --features api || return
+  programs=$(target_folder)/$WASM/wasm-release
+  fetch_crates && cargo rustc "${SMALL_BUILD[@]}" --lib --crate-type cdylib --features api || return
   # Linking the CLI's module uses one core, so the API's module is optimized meanwhile.
   node tools/site/api.mjs "$programs/raftglass.wasm" "$package" &
   binding=$!
-  for_wasm cargo build "${SMALL_BUILD[@]}" --bin npm_cli --features npm_cli || status=$?
+  cargo build "${SMALL_BUILD[@]}" --bin npm_cli --features npm_cli || status=$?
   wait "$binding" && [ "$status" -eq 0 ] && mkdir -p dist/examples &&
     node tools/site/api.mjs --cli "$programs/npm_cli.wasm" "$package" &&
     node tools/site/licences.mjs api,npm_cli "$package/LICENSES.txt" &&
@@ -63,12 +63,12 @@ build_package() {
 build_site() {
   local inputs stamp programs site=${RAFTGLASS_DIST:-dist} features=split,learn_pages
   stamp=$(target_folder)/${site##*/}.fingerprint
-  programs=$(wasm_target_folder)/$WASM/wasm-release
-  mkdir -p "$site" && inputs=$(for_wasm node tools/site/fingerprint.mjs) || return
+  programs=$(target_folder)/$WASM/wasm-release
+  mkdir -p "$site" && inputs=$(node tools/site/fingerprint.mjs) || return
   if [ -f "$stamp" ] && [ "$(cat "$stamp")" = "$inputs $(node tools/site/fingerprint.mjs "$site")" ]; then return; fi
   # With the same features, the three programs share every crate, and trunk finds the page compiled.
-  fetch_crates && for_wasm cargo build "${SMALL_BUILD[@]}" --features "$features" --bin raftglass --bin still --bin learn_pages &&
-    for_wasm "${TRUNK[@]}" build --release --features "$features" --dist "$site" &&
+  fetch_crates && cargo build "${SMALL_BUILD[@]}" --features "$features" --bin raftglass --bin still --bin learn_pages &&
+    "${TRUNK[@]}" build --release --features "$features" --dist "$site" &&
     node tools/site/still.mjs "$programs/still.wasm" "$site/still.wasm" &&
     add_static_pages "$programs/learn_pages.wasm" "$site" &&
     node tools/site/finish.mjs "$site" manifest &&
@@ -102,9 +102,8 @@ serve_page() {
   say "Building the web app: about 3 minutes the first time, seconds after a change."
   fetch_crates
   # trunk finds this build complete, so it prints only the compiler's messages about later changes.
-  quietly for_wasm cargo build "${DEV_BUILD[@]}" --bin raftglass ||
+  quietly cargo build "${DEV_BUILD[@]}" --bin raftglass ||
     give_up "The page could not be built; the compiler's message is above."
-  choose_wasm_compiler
   WASM_BINDGEN=$(command -v wasm-bindgen)
   export WASM_BINDGEN PATH=$PWD/tools/dev/serve:$PATH
   tell_address "$port" &

@@ -12,7 +12,7 @@ const SOURCE_FILES = [
   "tools/dev/build.sh", "tools/dev/setup.sh", "tools/package-lock.json",
 ];
 const CRATE_TESTS = /^crates\/[^/]+\/tests\//;
-const BUILD_VARIABLES = /^(RAFTGLASS_SITE_URL|RAFTGLASS_WASM_|TRUNK_|CARGO_PROFILE_)|RUSTFLAGS$/;
+const BUILD_VARIABLES = /^(RAFTGLASS_SITE_URL|TRUNK_|CARGO_PROFILE_)|RUSTFLAGS$/;
 /** Files that later steps of the build add to the site or rewrite. */
 const ADDED_LATER = /^(api\/|examples\/(api\.|index\.html)|manifest\.txt)/;
 

@@ -26,21 +26,32 @@ function protectCache(machine) {
   machine.program("mkdir", `case "$*" in */.cache/raftglass/*) echo "mkdir: Permission denied" >&2; exit 1 ;; esac; ${mkdir} "$@"`);
 }
 
-test("Debian's compiler is the fallback if it replaces nothing", async (t) => {
+test("rustup adds a missing wasm32 target, once", async (t) => {
   const machine = withoutTarget(t);
-  assert.equal((await machine.run("need_wasm; echo $WASM_COMPILER")).last, "debian");
-  assert.match(machine.calls[1], /^apt-get install .* rustc-web /);
+  machine.program("rustup", `case $1 in
+    which) echo "$HOME/bin/rustc" ;;
+    target) echo "rustup $*" >>~/calls; : >~/libstd-0.rlib ;;
+  esac`);
+  const { status, output } = await machine.run("need_wasm; need_wasm");
+  assert.deepEqual([status, machine.calls], [0, ["rustup target add wasm32-unknown-unknown"]], output);
 });
 
-test("apt removes no conflicting package, and the error names the cause and the remedy", async (t) => {
+test("if rustup cannot add the target, the error names the cause and the remedy", async (t) => {
+  const machine = withoutTarget(t);
+  const { status, output } = await machine.run("need_wasm");
+  assert.deepEqual([status, machine.calls], [1, []]);
+  assert.match(output, /could not download file[^]*rustup target add wasm32/);
+});
+
+test("apt removes no conflicting package, and the error names the cause", async (t) => {
   const machine = withoutTarget(t);
   machine.program("apt-get", `case "$*" in
     *--no-remove*) echo "E: Packages need to be removed but remove is disabled." >&2; exit 100 ;;
-    install*) echo "removed rustup" >>~/calls ;;
+    install*) echo "removed a package" >>~/calls ;;
   esac`);
-  const { status, output } = await machine.run("need_wasm");
+  const { status, output } = await machine.run("need_shellcheck");
   assert.deepEqual([status, machine.calls], [1, []]);
-  for (const part of [/could not download file/, /remove is disabled/, /rustup target add wasm32/]) assert.match(output, part);
+  assert.match(output, /remove is disabled[^]*could not install shellcheck/);
 });
 
 test("a rustc that is not rustup's is named, with the remedy", async (t) => {
@@ -49,9 +60,6 @@ test("a rustc that is not rustup's is named, with the remedy", async (t) => {
     const rustc = machine.program("rustc", 'echo "$HOME/homebrew"', "homebrew/bin");
     const PATH = `${machine.path("homebrew/bin")}:${machine.path("bin")}`;
     if (!hasRustup) rmSync(machine.path("bin/rustup"));
-    assert.equal((await machine.run("need_wasm; echo $WASM_COMPILER", { PATH })).last, "debian");
-
-    rmSync(machine.path("bin/apt-get"));
     const { status, output } = await machine.run("need_wasm", { PATH });
     assert.equal(status, 1);
     for (const part of [`${rustc} has no wasm32`, "https://rustup.rs", `export PATH="${machine.path(".cargo/bin")}:$PATH"`]) {
@@ -64,7 +72,6 @@ test("a rustc that is not rustup's is named, with the remedy", async (t) => {
 test("rustup without a toolchain shows its own error", async (t) => {
   const machine = withoutTarget(t);
   machine.program("rustc", "exit 1");
-  rmSync(machine.path("bin/apt-get"));
   const { output } = await machine.run("need_wasm");
   assert.match(output, /could not download file/);
   assert.doesNotMatch(output, /not rustup's/);
@@ -79,17 +86,15 @@ test("a failed installation releases its lock", async (t) => {
 test("the command that is suggested to an administrator removes nothing either", async (t) => {
   const machine = withoutTarget(t);
   machine.program("id", "echo 1000");
-  assert.match((await machine.run("need_wasm")).output, /sudo apt-get install .*--no-remove/);
+  assert.match((await machine.run("need_shellcheck")).output, /sudo apt-get install .*--no-remove/);
 });
 
 test("a cache without write permission is reported at once", async (t) => {
-  for (const command of ["need_trunk", "need_wasm"]) {
-    const machine = withoutTarget(t);
-    protectCache(machine);
-    const { status, output } = await machine.run(`sleep() { exit 2; }; ${command}`);
-    assert.deepEqual([status, machine.calls], [1, []], command);
-    assert.match(output, /Permission denied[^]*XDG_CACHE_HOME/);
-  }
+  const machine = withoutTarget(t);
+  protectCache(machine);
+  const { status, output } = await machine.run("sleep() { exit 2; }; need_trunk");
+  assert.deepEqual([status, machine.calls], [1, []]);
+  assert.match(output, /Permission denied[^]*XDG_CACHE_HOME/);
 });
 
 test("the lock of a running process is awaited", async (t) => {
