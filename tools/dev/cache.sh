@@ -9,8 +9,6 @@ LIGHT=(
   CARGO_PROFILE_RELEASE_LTO=off
   CARGO_PROFILE_RELEASE_CODEGEN_UNITS=1
   CARGO_PROFILE_RELEASE_BUILD_OVERRIDE_CODEGEN_UNITS=1
-  # Of what a tool needs, versions that this compiler can build.
-  CARGO_RESOLVER_INCOMPATIBLE_RUST_VERSIONS=fallback
 )
 
 # cached_tool CRATE VERSION PROGRAM HOW_LONG [CARGO OPTION...]: puts PROGRAM of that version on the PATH, from the first
@@ -75,10 +73,7 @@ build_tool() {
   # From another folder and with a target folder of its own: this clone's settings are not the tool's.
   (cd / && env -u RUSTFLAGS -u CARGO_BUILD_TARGET CARGO_TARGET_DIR="$folder/target" "${LIGHT[@]}" \
     cargo install "$crate" --version "$version" --root "$folder" "$@") &&
-    rm -rf "$folder/target" && return
-  case " $* " in *' --locked '*) return 1 ;; esac
-  say "The newest versions of what $crate needs do not fit together: building it as it was released."
-  build_tool "$crate" "$version" "$folder" --locked "$@"
+    rm -rf "$folder/target"
 }
 
 # Creates the cache, or exits with the system's error if it is not writable.

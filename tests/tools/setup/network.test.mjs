@@ -30,7 +30,7 @@ function machineWithCargo(t) {
   return machine;
 }
 
-const INSTALL_TRUNK = "cached_tool trunk 1.2.3 trunk '4 minutes' --locked";
+const INSTALL_TRUNK = "cached_tool trunk 1.2.3 trunk '4 minutes'";
 
 test("./dev reaches this machine and the user's own exceptions directly, and other hosts through the proxy", async (t) => {
   const proxy = await serve(t, (_, response) => response.end("proxy "));

@@ -18,7 +18,7 @@ function machineWith(t, client) {
 }
 
 function install(machine, releases = pathToFileURL(machine.home).href) {
-  return machine.run("cached_tool trunk 1.2.3 trunk '4 minutes' --locked; trunk --version", { RAFTGLASS_RELEASES: releases });
+  return machine.run("cached_tool trunk 1.2.3 trunk '4 minutes'; trunk --version", { RAFTGLASS_RELEASES: releases });
 }
 
 test("an installed tool comes first if its version is right, and then the release", async (t) => {
@@ -105,12 +105,4 @@ test("a downloaded wasm-bindgen is kept", async (t) => {
   const downloaded = await machineWithBindgen(t, "downloaded");
   assert.equal(await chosenBindgen(downloaded), "downloaded");
   assert.deepEqual(downloaded.calls, []);
-});
-
-test("a wasm-bindgen that only compiles with its lock file is optimized too, and compiled once", async (t) => {
-  const machine = await machineWithBindgen(t, null);
-  machine.recorded("cargo", `case "$*" in *--locked*) ;; *) exit 101 ;; esac\n${INSTALL_BINDGEN}`);
-  assert.deepEqual([await chosenBindgen(machine), await chosenBindgen(machine)], ["new", "new"]);
-  assert.equal(machine.calls.length, 2);
-  assert.match(machine.calls[1], /walrus\.opt-level=2/);
 });
