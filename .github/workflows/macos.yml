@@ -27,7 +27,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: ./.github/actions/rust
+      - uses: ./.github/actions/toolchains
       - name: Test with the system's bash, and with Terminal's limit of open files
         run: ulimit -S -n 256 && /bin/bash dev test
       - if: failure()

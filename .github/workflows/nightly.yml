@@ -1,4 +1,4 @@
-# Runs the long test round, new seeds and the oldest supported Rust each night, if the repository variable RAFTGLASS_TESTS is `true`.
+# Runs the long test round and new seeds each night, if the repository variable RAFTGLASS_TESTS is `true`.
 # The schedule has its own file, because after 60 days without activity GitHub disables a scheduled workflow with all its triggers.
 name: Nightly
 
@@ -33,27 +33,9 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: ./.github/actions/rust
+      - uses: ./.github/actions/toolchains
       - uses: Swatinem/rust-cache@v2
       - run: |
           RAFTGLASS_SEED_OFFSET=$((GITHUB_RUN_NUMBER * 1000000)) cargo test --locked --workspace --no-fail-fast --tests -- \
             swarm:: sim::safety:: lab::seeds:: trace::correct_rafts:: trace::simulated:: fuzz:: reader:: truth_tests:: sequence_tests:: \
             handle::simulation:: trace::rewritten:: grading::tests::
-
-  oldest-rust:
-    if: vars.RAFTGLASS_TESTS == 'true'
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    permissions:
-      contents: read
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - name: Install the rust-version of Cargo.toml
-        run: |
-          version=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' Cargo.toml)
-          rustup toolchain install "$version" --profile minimal --target wasm32-unknown-unknown --no-self-update
-          echo "RUSTUP_TOOLCHAIN=$version" >>"$GITHUB_ENV"
-      - run: cargo check --locked --workspace --all-features
-      - run: cargo check --locked --package raftglass --target wasm32-unknown-unknown --features split,api,npm_cli,learn_pages

@@ -31,7 +31,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: ./.github/actions/rust
+      - uses: ./.github/actions/toolchains
       - uses: actions/cache@v5
         with:
           path: ~/.cache/raftglass

@@ -36,7 +36,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: ./.github/actions/rust
+      - uses: ./.github/actions/toolchains
       - uses: actions/cache@v5
         with:
           path: ~/.cache/raftglass
@@ -77,17 +77,13 @@ jobs:
       - if: matrix.container
         run: |
           apt-get update
-          DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends ca-certificates curl gcc git libc6-dev
+          DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends ca-certificates curl gcc git libatomic1 libc6-dev
           curl --proto '=https' --tlsv1.2 --silent --show-error --fail https://sh.rustup.rs | sh -s -- -y --profile minimal --default-toolchain none
           echo "$HOME/.cargo/bin" >>"$GITHUB_PATH"
-      - if: matrix.container
-        uses: actions/setup-node@v6
-        with:
-          node-version: 24
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: ./.github/actions/rust
+      - uses: ./.github/actions/toolchains
       - uses: actions/download-artifact@v8
         with:
           name: dist

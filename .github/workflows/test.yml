@@ -20,7 +20,7 @@ concurrency:
 
 jobs:
   test:
-    # This image has rustup, Node, Go, Java, and a Firefox that is not a snap. ./dev installs the rest.
+    # This image has rustup, Go, Java, and a Firefox that is not a snap. ./dev installs the rest.
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ (inputs.round == 'quick' || github.event_name == 'pull_request') && 90 || 180 }}
     permissions:
@@ -35,7 +35,7 @@ jobs:
           persist-credentials: false
           # The long round builds the latest release from its commit.
           fetch-depth: 0
-      - uses: ./.github/actions/rust
+      - uses: ./.github/actions/toolchains
       # A cache entry is immutable, and the long round needs more tools than the quick one or page.yml, so each has its own key.
       # A new pull request starts from the entry of a run on `main`, if there is one.
       - uses: actions/cache@v5

@@ -11,14 +11,15 @@ install_packages() {
 
 # Ubuntu 22.04 has Node 12, which cannot parse the skeleton.
 install_node() {
-  if node -e 'process.exit(parseInt(process.versions.node) >= 20 ? 0 : 1)' 2>/dev/null; then return; fi
+  if node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' 2>/dev/null; then return; fi
   # The checksums are from SHASUMS256.txt, beside the download.
-  local version=v22.14.0 architecture=x64 checksum=9d942932535988091034dc94cc5f42b6dc8784d6366df3a36c4c9ccb3996f0c2
+  local version=v26.10.0 architecture=x64 checksum=cb5c9ce9c80d7b8821e3a258543c71b939138cf17c74d5cc44bbe85d6dbc5ad8
   if [ "$(uname -m)" = aarch64 ]; then
-    architecture=arm64 checksum=8cf30ff7250f9463b53c18f89c6c606dfda70378215b2c905d0a9a8b08bd45e0
+    architecture=arm64 checksum=423a41bff8e2a2fa15e702fefe2919ef95823b2378744daccb8439302534b44f
   fi
   local name=node-$version-linux-$architecture
-  install_packages ca-certificates curl
+  # Node does not start without libatomic.
+  install_packages ca-certificates curl libatomic1
   curl --fail --silent --show-error --location --retry 3 --output "$temporary/node.tar.gz" "https://nodejs.org/dist/$version/$name.tar.gz"
   echo "$checksum  $temporary/node.tar.gz" | sha256sum --check --quiet
   tar -xzf "$temporary/node.tar.gz" -C /usr/local/ --no-same-owner --strip-components=1 "$name/bin/node"

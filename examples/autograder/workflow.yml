@@ -8,13 +8,16 @@ permissions:
 
 jobs:
   lab:
-    # This image has Python, Node, Go, Rust and Java.
+    # This image has Python, Go, Rust and Java.
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       # Add options for raftglass lab after the dot, such as: elections --runs 5
       - name: Run the tests
         run: |

@@ -61,7 +61,7 @@ remove_stray_files() {
 # Reports the missing features in the terminal, and marks the page so that it reports them too.
 report_missing_packages() {
   local remedy='Run `npm install`' page
-  has_current_node || remedy='Install Node.js 20 or later, with npm'
+  has_current_node || remedy="Install Node.js $MIN_NODE_VERSION or later, with npm"
   complain "This build lacks Write Raft, Save as a web page and the example slides, which need npm packages."
   complain "$remedy, and build again."
   page=$(sed 's/<html /&data-without-npm /' "$site/index.html")

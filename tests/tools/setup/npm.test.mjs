@@ -51,6 +51,17 @@ test("without Node, only a release build stops", async (t) => {
   assert.match(output, /Node\.js is missing/);
 });
 
+test("with an old Node, only a release build stops", async (t) => {
+  const machine = withClone(t);
+  machine.recorded("npm", WORKING_NPM);
+  rmSync(machine.path("bin/node"));
+  machine.program("node", 'if [ "$1" = --version ]; then echo v25.9.0; else echo 25; fi');
+  assert.equal((await prepare(machine, "debug")).status, 0);
+  const { status, output } = await prepare(machine, "release");
+  assert.deepEqual([status, machine.calls], [1, []]);
+  assert.match(output, /Node\.js is v25\.9\.0; version 26 or later/);
+});
+
 for (const [folder, command, expected] of [
   ["clone", "install", "setup npm"],
   ["clone", "test", "test"],

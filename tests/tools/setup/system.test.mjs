@@ -77,6 +77,16 @@ test("rustup without a toolchain shows its own error", async (t) => {
   assert.doesNotMatch(output, /not rustup's/);
 });
 
+test("an old Rust is reported, with the remedy", async (t) => {
+  const machine = withoutTarget(t);
+  for (const [version, expected] of [["1.99.0", 1], ["1.100.0", 0], ["1.101.0-nightly", 0]]) {
+    machine.program("rustc", `echo "rustc ${version} (0123abc 2026-11-12)"`);
+    const { status, output } = await machine.run("need_rust");
+    assert.equal(status, expected, output);
+    if (expected === 1) assert.match(output, /Rust is 1\.99\.0; version 1\.100 or later[^]*rustup update/);
+  }
+});
+
 test("a failed installation releases its lock", async (t) => {
   const machine = new Machine(t);
   const { status, output } = await machine.run("with_lock tool give_up 'No space.'");

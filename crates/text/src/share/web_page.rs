@@ -12,7 +12,7 @@ pub const NO_WRITE_RAFT: Label = label!(
     "This single file leaves out Write Raft. Open it in a hosted copy of Raftglass, or run “raftglass serve”."
 );
 pub const NO_NPM_PACKAGES: Label = label!(
-    "This feature needs npm packages that were missing during the build. With Node.js 20 or later, run “npm install”, and build again."
+    "This feature needs npm packages that were missing during the build. With Node.js 26 or later, run “npm install”, and build again."
 );
 pub const NO_HOOK: Label = label!(
     "This single file leaves out the recording hook. Get it from a hosted copy of Raftglass, or run “raftglass serve”."
