@@ -40,7 +40,7 @@ install_node_modules() {
   if ! has_node_modules "$1"; then
     say "Installing the npm packages $2."
     # The explicit values override the options of an npm that has started this script.
-    quietly npm ci --prefix tools --global=false --dry-run=false --engine-strict=false --prefer-offline --no-audit --no-fund \
+    quietly npm ci --prefix tools --global=false --dry-run=false --prefer-offline --no-audit --no-fund \
       --loglevel=error "${@:3}" ||
       give_up "The npm packages could not be installed; npm's message is above. Fix its cause, and then run:" "npm install"
     rm -rf node_modules

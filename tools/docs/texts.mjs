@@ -24,7 +24,7 @@ export const LANGUAGES = [...read(`${TEXT}/src/i18n/language.rs`).matchAll(/^ +(
 function files(folder, ending) {
   return readdirSync(join(ROOT, folder), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && entry.name.endsWith(ending))
-    .map((entry) => relative(ROOT, join(entry.parentPath ?? entry.path, entry.name)))
+    .map((entry) => relative(ROOT, join(entry.parentPath, entry.name)))
     .sort();
 }
 
