@@ -214,7 +214,7 @@ impl Component for RunPlayer {
             }
             PlayerMsg::Speed(speed) => self.speed = speed,
             PlayerMsg::ToggleServer(server) => {
-                run.selected = Some(server).filter(|_| was_selected != Some(server))
+                run.selected = (was_selected != Some(server)).then_some(server)
             }
             PlayerMsg::FollowMessage(id) => (target, run.selected) = run.playback.destination(id).unzip(),
             // The stage has no size while it is hidden.

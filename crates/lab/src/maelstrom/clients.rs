@@ -224,7 +224,7 @@ impl Clients {
             let write = self.operations.get(*index)?;
             let answer = Some((evidence.moment, Answer::Value(written_value(&write.command)?.to_owned())));
             let was_read = evidence.operations.iter().any(|read| read.answered == answer);
-            Some((write.clone(), (*code)?)).filter(|_| was_read)
+            was_read.then_some((write.clone(), (*code)?))
         })
     }
 }

@@ -40,9 +40,10 @@ pub(super) struct Change {
 impl Change {
     /// Adds the change of one value.
     pub(super) fn add(&mut self, old: &str, new: &str) {
-        let pairs =
-            || old.as_bytes().chunks_exact(CONTEXT_BYTES).zip(new.as_bytes().chunks_exact(CONTEXT_BYTES));
-        let head = pairs().take_while(|(old, new)| old == new).count().saturating_sub(1) * CONTEXT_BYTES;
+        let [old_chunks, new_chunks] =
+            [old, new].map(|value| value.as_bytes().as_chunks::<CONTEXT_BYTES>().0);
+        let pairs = old_chunks.iter().zip(new_chunks);
+        let head = pairs.take_while(|(old, new)| old == new).count().saturating_sub(1) * CONTEXT_BYTES;
         let [old, new] = [old, new].map(|value| &value.as_bytes()[head..]);
         let pairs = old.rchunks_exact(CONTEXT_BYTES).zip(new.rchunks_exact(CONTEXT_BYTES));
         let tail = pairs.take_while(|(old, new)| old == new).count().saturating_sub(1) * CONTEXT_BYTES;

@@ -46,7 +46,7 @@ impl Plan {
         if kind == FaultModel::Lying {
             faults.retain(|_| rng.below(2) == 0);
             faults.extend([Fault::Crash, Fault::Reload, Fault::Partition, Fault::Lie]);
-            faults.extend(Some(Fault::Wipe).filter(|_| rng.below(2) == 0));
+            faults.extend((rng.below(2) == 0).then_some(Fault::Wipe));
             faults.sort();
             faults.dedup();
         }

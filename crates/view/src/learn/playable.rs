@@ -169,7 +169,7 @@ fn log_description(server: &Server, scene: &Scene) -> String {
     let commit_index = server.raft().map_or(Index::ZERO, |raft| raft.commit_index());
     let first = Index(log.last_index().0.saturating_sub(DESCRIBED_ENTRIES)).next();
     let describe = |(index, entry): (Index, &Entry)| {
-        let term = Some(entry.term).filter(|_| !scene.hides(Concept::Terms));
+        let term = (!scene.hides(Concept::Terms)).then_some(entry.term);
         text::log_entry(index, &raftglass_text::command(&entry.payload), term, index <= commit_index)
     };
     text::log(server.id(), &log.iter_from(first).map(describe).collect::<Vec<_>>())

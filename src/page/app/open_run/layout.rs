@@ -271,7 +271,7 @@ impl OpenRun {
             return link.into();
         }
         let Options { script, seed, language, theme, .. } = options.clone();
-        let cluster = Some(self.world().setup()).filter(|_| script.is_none());
+        let cluster = script.is_none().then_some(self.world().setup());
         let (servers, seed) = (cluster.map(|setup| setup.servers), cluster.map(|setup| setup.seed).or(seed));
         format!("?{}", Options { servers, seed, script, language, theme, ..Options::default() }).into()
     }

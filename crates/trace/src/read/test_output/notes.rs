@@ -174,7 +174,9 @@ fn servers(notes: &[Note]) -> ServerSet {
     let mut last = None;
     let is_near = |server: &ServerId| {
         let is_near = last.is_none_or(|last| server.number() - last <= MAX_SERVER_GAP);
-        last = Some(server.number()).filter(|_| is_near).or(last);
+        if is_near {
+            last = Some(server.number());
+        }
         is_near
     };
     named.iter().filter(is_near).collect()

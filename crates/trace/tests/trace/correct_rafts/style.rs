@@ -91,7 +91,10 @@ impl Style {
             leader_saves_late: random.percent(30),
             applies_late: snapshot_every.is_none() && random.percent(40),
             handles_after_crash: random.percent(50),
-            placeholder: Some(random.pick(&PLACEHOLDERS)).filter(|_| random.percent(20)),
+            placeholder: {
+                let placeholder = random.pick(&PLACEHOLDERS);
+                random.percent(20).then_some(placeholder)
+            },
             self_calls: random.pick(&[
                 SelfCalls::None,
                 SelfCalls::None,

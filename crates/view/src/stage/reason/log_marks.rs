@@ -50,7 +50,7 @@ impl Canvas<'_> {
             Operands::Mismatch { leader, ref probes, next } => self.mismatch([leader, server], probes, next),
             Operands::Match { leader, agreed, deleted, appended } => {
                 // In a trace, the follower has refused these entries.
-                let appended = Some(appended).filter(|_| reason.check != Check::Violated);
+                let appended = (reason.check != Check::Violated).then_some(appended);
                 self.matched([leader, server], agreed.index, deleted, appended)
             }
             Operands::Tally { entry, current, counted, pending } => {
