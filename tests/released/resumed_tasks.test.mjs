@@ -1,4 +1,4 @@
-// Tasks as releases 0.5.0 and 0.6.0 stored them: a dropped lesson, the replay of a puzzle, quizzes, and lessons in saved pages.
+// Tasks as releases 0.5.0, 0.6.0 and 0.10.0 stored them: a dropped lesson, the replay of a puzzle, quizzes, and lessons in saved pages.
 
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
@@ -39,6 +39,31 @@ test("a dropped lesson resumes with its script, step and answer", async (t) => {
   await showsDigest(page, digest);
   await press(page, "Next");
   await shows(page, "Last.");
+});
+
+test("a lesson whose record has the recovery of 0.10.0 resumes at its last step, and keeps both branches", async (t) => {
+  const { local, session, query, run, digests } = await fixture("recovered_lesson");
+  const { page } = await openStored(t, local, query, run, { session });
+  await showsWrongAnswerAt(page, 2, 2);
+  const cluster = new Cluster(page);
+  await cluster.until(({ servers }) => servers.filter(({ role }) => role === "stopped").length === 2, "S4 and S5 to be stopped");
+  for (const [name, digest] of [["branch 1", digests.recovered], ["branch 2", digests.detour]]) {
+    await page.getByRole("button", { name: /^Branches: 3 in total/ }).click();
+    await page.locator("dialog").getByRole("button", { name: `Open ${name}` }).click();
+    await showsDigest(page, digest);
+    await page.keyboard.press("Escape");
+  }
+});
+
+test("a link to that lesson's recovered cluster opens it, and leads to the lesson's start", async (t) => {
+  const { link, digests } = await fixture("recovered_lesson");
+  const { page } = await openPage(t, { query: link });
+  await showsDigest(page, digests.recovered);
+  await press(page, /beginning/);
+  await press(page, "No");
+  await showsWrongAnswerAt(page, 2, 2);
+  await page.reload();
+  await showsWrongAnswerAt(page, 2, 2);
 });
 
 test("the replay of a puzzle resumes at the first difference, and leads back to the solved attempt", async (t) => {
