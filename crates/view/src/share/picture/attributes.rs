@@ -1,83 +1,163 @@
 //! Replaces the CSS classes of an SVG with presentation attributes. Slide programs support little CSS, and a
 //! strict Content-Security-Policy blocks inline styles.
 //!
-//! Only this module's own markup and style sheets are supported: one rule per line; type, class, descendant
-//! and `:is()` selectors; and `var()` as a whole value. Media queries and the `font` shorthand are ignored.
+//! Only this module's own markup and style sheets are supported: one rule per line; type, class and descendant
+//! selectors; `:is()` as a whole compound; and `var()` as a whole value. Media queries and the `font` shorthand are
+//! ignored.
 
-use std::fmt::Write as _;
+use std::collections::BTreeMap;
+
+/// A parsed style sheet.
+struct Sheet<'a> {
+    /// The rules in ascending order of precedence.
+    rules: Vec<Rule<'a>>,
+    /// The positions in `rules` by [`Compound::key`] of their subject, so that an element tests only a few rules.
+    by_key: BTreeMap<&'a str, Vec<usize>>,
+}
 
 /// A CSS rule with a single selector.
 struct Rule<'a> {
-    selector: String,
-    declarations: &'a str,
+    /// The compounds of the selector, with the subject last.
+    selector: Vec<Compound<'a>>,
+    declarations: Vec<(&'a str, &'a str)>,
+}
+
+/// A selector without combinators, such as `text.banded`.
+struct Compound<'a> {
+    /// The element's name; empty for any element.
+    name: &'a str,
+    classes: Vec<&'a str>,
 }
 
 /// An element whose end tag has not been reached.
 struct Element<'a> {
     name: &'a str,
-    classes: &'a str,
+    classes: Vec<&'a str>,
     /// Names and values of the CSS properties and variables that are set on the element.
     properties: Vec<(&'a str, &'a str)>,
+    /// Whether the element or one of its ancestors has `display:none`.
+    is_hidden: bool,
 }
 
 /// Applies `sheet` to `svg`, and removes the classes and the elements with `display:none`.
 pub fn apply(sheet: &str, svg: &str) -> String {
-    let rules = parse(sheet);
+    let sheet = Sheet::parse(sheet);
     let mut path: Vec<Element> = Vec::new();
     let mut output = String::new();
     // Angle brackets in text and attribute values are escaped.
     for (tag, text) in svg.split('<').filter_map(|part| part.split_once('>')) {
-        let is_visible = |path: &[Element]| inherited(path, "display") != Some("none");
-        let (is_end, is_empty) = (tag.starts_with('/'), tag.ends_with('/'));
-        let tag = if is_end { tag.to_owned() } else { open(tag.trim_end_matches('/'), &rules, &mut path) };
-        if is_visible(&path) {
-            let _ = write!(output, "<{tag}{}>", if is_empty { "/" } else { "" });
-        }
-        if is_end || is_empty {
+        if tag.starts_with('/') {
+            if !is_hidden(&path) {
+                output.extend(["<", tag, ">"]);
+            }
             path.pop();
+        } else {
+            open(tag, &sheet, &mut path, &mut output);
         }
-        if is_visible(&path) {
+        if !is_hidden(&path) {
             output.push_str(text);
         }
     }
     output
 }
 
-/// Pushes the element of a start tag onto `path`, and returns the tag with presentation attributes.
-fn open<'a>(tag: &'a str, rules: &[Rule<'a>], path: &mut Vec<Element<'a>>) -> String {
+fn is_hidden(path: &[Element]) -> bool {
+    path.last().is_some_and(|element| element.is_hidden)
+}
+
+/// Writes a start tag with presentation attributes, and pushes its element onto `path` unless it is empty.
+fn open<'a>(tag: &'a str, sheet: &Sheet<'a>, path: &mut Vec<Element<'a>>, output: &mut String) {
+    let (is_empty, tag) = (tag.ends_with('/'), tag.trim_end_matches('/'));
     let (before, rest) = tag.split_once(" class=\"").unwrap_or((tag, ""));
     let (classes, after) = rest.split_once('"').unwrap_or_default();
     let name = before.split(' ').next().unwrap_or_default();
-    let mut element = Element { name, classes, properties: Vec::new() };
-    for rule in rules {
-        if element.matches(&rule.selector, path) {
-            for (name, value) in rule.declarations.split(';').filter_map(|pair| pair.split_once(':')) {
-                element.properties.retain(|(known, _)| *known != name);
-                element.properties.push((name, value));
+    let classes = classes.split_ascii_whitespace().collect();
+    let mut element = Element { name, classes, properties: Vec::new(), is_hidden: is_hidden(path) };
+    element.properties = sheet.properties(&element, path);
+    element.is_hidden |= element.properties.contains(&("display", "none"));
+    path.push(element);
+    if let Some(element) = path.last().filter(|element| !element.is_hidden) {
+        output.extend(["<", before, after]);
+        for (name, value) in &element.properties {
+            if !name.starts_with("--") && *name != "font" {
+                output.extend([" ", name, "=\"", resolve(value, path).trim_end_matches("px"), "\""]);
             }
         }
+        output.push_str(if is_empty { "/>" } else { ">" });
     }
-    let properties = element.properties.clone();
-    path.push(element);
-    let mut tag = format!("{before}{after}");
-    for (name, value) in properties.into_iter().filter(|(name, _)| !name.starts_with("--") && *name != "font")
-    {
-        let _ = write!(tag, " {name}=\"{}\"", resolve(value, path).trim_end_matches("px"));
+    if is_empty {
+        path.pop();
     }
-    tag
 }
 
-impl Element<'_> {
-    fn matches(&self, selector: &str, ancestors: &[Element]) -> bool {
-        let (mut compounds, mut ancestors) = (selector.rsplit(' '), ancestors.iter().rev());
-        compounds.next().is_some_and(|compound| self.matches_compound(compound))
-            && compounds.all(|compound| ancestors.any(|ancestor| ancestor.matches_compound(compound)))
+impl<'a> Sheet<'a> {
+    fn parse(sheet: &'a str) -> Sheet<'a> {
+        let mut rules = Vec::new();
+        for line in sheet.lines().filter(|line| !line.starts_with('@')) {
+            let Some((selectors, block)) = line.trim_end_matches('}').split_once('{') else { continue };
+            let declarations: Vec<_> = block.split(';').filter_map(|pair| pair.split_once(':')).collect();
+            let (before, rest) = selectors.split_once(":is(").unwrap_or(("", selectors));
+            let (list, after) = rest.split_once(')').unwrap_or((rest, ""));
+            for item in list.split(',') {
+                let compounds = [before, item, after].into_iter().flat_map(str::split_ascii_whitespace);
+                let selector = compounds.map(Compound::parse).collect();
+                rules.push(Rule { selector, declarations: declarations.clone() });
+            }
+        }
+        rules.sort_by_key(Rule::specificity);
+        let mut by_key: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+        for (position, rule) in rules.iter().enumerate() {
+            if let Some(subject) = rule.selector.last() {
+                by_key.entry(subject.key()).or_default().push(position);
+            }
+        }
+        Sheet { rules, by_key }
     }
 
-    fn matches_compound(&self, compound: &str) -> bool {
-        let mut parts = compound.split('.');
-        parts.next().is_some_and(|name| name.is_empty() || name == self.name)
-            && parts.all(|class| self.classes.split(' ').any(|own| own == class))
+    /// Returns the properties that the rules set on an element.
+    fn properties(&self, element: &Element, ancestors: &[Element]) -> Vec<(&'a str, &'a str)> {
+        let keys = element.classes.iter().chain([&element.name]);
+        let mut matching: Vec<usize> = (keys.filter_map(|key| self.by_key.get(*key)).flatten().copied())
+            .filter(|position| self.rules[*position].matches(element, ancestors))
+            .collect();
+        matching.sort_unstable();
+        let mut properties: Vec<(&str, &str)> = Vec::new();
+        for &(name, value) in matching.iter().flat_map(|position| &self.rules[*position].declarations) {
+            properties.retain(|(known, _)| *known != name);
+            properties.push((name, value));
+        }
+        properties
+    }
+}
+
+impl Rule<'_> {
+    /// Returns the numbers of classes and of element names in the selector.
+    fn specificity(&self) -> (usize, usize) {
+        let classes = self.selector.iter().map(|compound| compound.classes.len()).sum();
+        (classes, self.selector.iter().filter(|compound| !compound.name.is_empty()).count())
+    }
+
+    fn matches(&self, element: &Element, ancestors: &[Element]) -> bool {
+        let (mut compounds, mut ancestors) = (self.selector.iter().rev(), ancestors.iter().rev());
+        compounds.next().is_some_and(|subject| subject.matches(element))
+            && compounds.all(|compound| ancestors.any(|ancestor| compound.matches(ancestor)))
+    }
+}
+
+impl<'a> Compound<'a> {
+    fn parse(text: &'a str) -> Compound<'a> {
+        let mut parts = text.split('.');
+        Compound { name: parts.next().unwrap_or_default(), classes: parts.collect() }
+    }
+
+    /// Returns a class or name that every matching element has.
+    fn key(&self) -> &'a str {
+        self.classes.last().copied().unwrap_or(self.name)
+    }
+
+    fn matches(&self, element: &Element) -> bool {
+        (self.name.is_empty() || self.name == element.name)
+            && self.classes.iter().all(|class| element.classes.contains(class))
     }
 }
 
@@ -91,21 +171,4 @@ fn inherited<'a>(path: &[Element<'a>], property: &str) -> Option<&'a str> {
 fn resolve<'a>(value: &'a str, path: &[Element<'a>]) -> &'a str {
     let variable = value.strip_prefix("var(").and_then(|name| inherited(path, name.trim_end_matches(')')));
     variable.map_or(value, |value| resolve(value, path))
-}
-
-/// Returns the rules of a style sheet in ascending order of precedence.
-fn parse(sheet: &str) -> Vec<Rule<'_>> {
-    let mut rules = Vec::new();
-    for line in sheet.lines().filter(|line| !line.starts_with('@')) {
-        let Some((selectors, declarations)) = line.trim_end_matches('}').split_once('{') else { continue };
-        let (before, rest) = selectors.split_once(":is(").unwrap_or(("", selectors));
-        let (list, after) = rest.split_once(')').unwrap_or((rest, ""));
-        rules.extend(
-            list.split(',').map(|item| Rule { selector: [before, item, after].concat(), declarations }),
-        );
-    }
-    rules.sort_by_key(|Rule { selector, .. }| {
-        (selector.matches('.').count(), selector.split(' ').filter(|part| !part.starts_with('.')).count())
-    });
-    rules
 }
