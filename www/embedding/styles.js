@@ -37,6 +37,7 @@ const PRINT = `@media print {
 .unseen iframe, .unseen:has(.still)::after, .still ~ *, button { display: none; }
 .unseen .poster { display: grid; bottom: 40px; }
 .still, .still > svg { position: absolute; display: block; width: 100%; height: 100%; }
+.still > svg { font: 13px system-ui, sans-serif; letter-spacing: normal; }
 figcaption { position: absolute; inset: auto 12px 4px; display: grid; font: 12px/16px system-ui, sans-serif; text-align: left; }
 figcaption > * { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 }`;
