@@ -119,7 +119,10 @@ const reopenScene = (name, fileName) => (seconds) => async (page, url) => {
 const gradeScene = (query, list) => dropScene("list.csv", list, SHOWN.grades, `?paused&${query}`);
 
 /** @type {(page: Page) => Promise<unknown>} */
-const animationShown = (page) => page.waitForFunction(() => document.querySelector("dialog img")?.clientWidth, null, { polling: 50 });
+async function chooseAnimation(page) {
+  await page.locator("dialog").getByText("Animation", { exact: true }).click();
+  await page.waitForFunction(() => document.querySelector("dialog img:not(.on-paper)")?.clientWidth, null, { polling: 50 });
+}
 
 /** @type {(page: Page, url: string, bytes: number) => Promise<Action>} */
 async function openingProgram(page, url, bytes) {
@@ -168,7 +171,8 @@ export const PAGE_FEATURES = [
     sizes: RUN_SECONDS,
     prepare: (seconds) => async (page, url) => {
       await shareRun(page, url, seconds);
-      return pressing(page, "Export an animation", () => animationShown(page));
+      await button(page, "Export a picture").click();
+      return () => chooseAnimation(page);
     },
   },
   {
@@ -176,8 +180,8 @@ export const PAGE_FEATURES = [
     sizes: [1, 10],
     prepare: (seconds) => async (page, url) => {
       await shareRun(page, url, 60);
-      await button(page, "Export an animation").click();
-      await animationShown(page);
+      await button(page, "Export a picture").click();
+      await chooseAnimation(page);
       const end = Number(await page.getByRole("spinbutton", { name: "to" }).inputValue());
       const field = await page.getByRole("spinbutton", { name: "From" }).elementHandle();
       await field?.fill(String(end - seconds * 1_000));

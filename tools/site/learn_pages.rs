@@ -318,7 +318,8 @@ fn draw_period(
     let failed = |failure| scripts::failure(&failure);
     let end = run(script).map_err(failed)?;
     let speed = Clip::speed_for(period.end.since(period.start));
-    let clip = Clip { from: period.start, to: period.end, speed, title: Some(title.to_owned()) };
+    let (title, hidden) = (Some(title.to_owned()), script::Concept::hidden_in(&script.lines));
+    let clip = Clip { from: period.start, to: period.end, speed, title, hidden };
     let drawn = picture(script.world().map_err(failed)?, end.record(), &clip);
     let svg = drawn.map_err(|error| error.message())?.svg;
     let file = format!("{path}.svg");

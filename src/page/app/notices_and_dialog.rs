@@ -77,7 +77,7 @@ impl App {
         };
         let class = match kind {
             Dialog::Palette => "dialog palette",
-            Dialog::Embed | Dialog::Storyboard | Dialog::Grades => "dialog wide",
+            Dialog::Embed | Dialog::Picture | Dialog::Storyboard | Dialog::Grades => "dialog wide",
             Dialog::Learn => "dialog learn",
             _ => "dialog",
         };

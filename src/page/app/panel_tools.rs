@@ -7,7 +7,6 @@ use crate::page::common::message::learn::{LearnMsg, PrintMsg};
 use crate::page::common::message::panels::DiagramMsg;
 use crate::page::common::message::tools::GradesMsg;
 use crate::page::common::message::tools::ShareMsg;
-use crate::page::common::message::tools::SvgExportMsg;
 use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
 use crate::page::common::run_state::RunState;
 use crate::page::common::tool_response::Response;
@@ -19,7 +18,7 @@ use crate::page::panels::panel::PanelContext;
 use crate::page::search::palette::PaletteTool;
 use crate::page::share::grades::GradesDialog;
 use crate::page::share::links_and_files::Share;
-use crate::page::share::picture::{self, SvgExportTool};
+use crate::page::share::picture::PictureDialog;
 use crate::page::share::storyboard::{self, StoryboardDialog};
 use crate::page::stage::ring::Overlay;
 use raftglass_sim::{Origin, World};
@@ -35,7 +34,7 @@ pub struct PanelTools {
     embedding: EmbeddingTool,
     share: Share,
     files: DownloadFallback,
-    picture: SvgExportTool,
+    picture: Option<PictureDialog>,
     storyboard: Option<StoryboardDialog>,
     grades: Option<GradesDialog>,
     palette: PaletteTool,
@@ -57,7 +56,7 @@ pub fn extend(
         embedding: EmbeddingTool::default(),
         share: Share::new(run),
         files: DownloadFallback::default(),
-        picture: SvgExportTool::default(),
+        picture: None,
         storyboard: None,
         grades: None,
         palette: PaletteTool::default(),
@@ -118,7 +117,7 @@ impl Tools for PanelTools {
                 None => Html::default(),
             },
             Slot::Dialog(Dialog::Share) => self.share.view(on),
-            Slot::Dialog(Dialog::Picture) => self.picture.view(on),
+            Slot::Dialog(Dialog::Picture) => self.picture.iter().map(|dialog| dialog.view(on)).collect(),
             Slot::Dialog(Dialog::Storyboard) => {
                 self.storyboard.iter().map(|dialog| dialog.view(on)).collect()
             }
@@ -173,10 +172,11 @@ impl PanelTools {
                 self.lessons.learn_dialog.printable_exam.run_slice(context.run.on);
             }
             ToolMsg::File(msg) => self.files.set_file(msg),
-            ToolMsg::Picture(SvgExportMsg::SaveStill) => {
-                picture::save_still(context.run, self.lessons.learning.scene(), self.lessons.board.plan());
+            ToolMsg::Picture(msg) => {
+                self.picture
+                    .iter_mut()
+                    .for_each(|dialog| dialog.handle_message(context.run, context.timeline, msg));
             }
-            ToolMsg::Picture(msg) => self.picture.handle_message(context.run, context.timeline, msg),
             ToolMsg::Storyboard(msg) => {
                 self.storyboard.iter_mut().for_each(|dialog| dialog.handle_message(msg, context.run.on));
             }
@@ -255,7 +255,8 @@ impl PanelTools {
             self.share.close();
         }
         self.embedding.open(run, learning.script_source(), dialog == Some(Dialog::Embed));
-        self.picture.open(run, timeline, dialog == Some(Dialog::Picture));
+        self.picture = (dialog == Some(Dialog::Picture))
+            .then(|| PictureDialog::new(run, learning.scene(), self.lessons.board.plan(), task.is_some()));
         self.palette.open(run, dialog == Some(Dialog::Palette), task.is_some());
         self.storyboard = task
             .filter(|_| dialog == Some(Dialog::Storyboard))

@@ -1,10 +1,9 @@
-//! The dialog that exports a time range of the run as an animated SVG, with a preview, or the displayed moment as a
-//! still one.
+//! The dialog that previews and saves the displayed moment as a still SVG, or a part of the run as an animated one.
 
 use crate::page::common::dom::generated_file::{Content, File};
 use crate::page::common::job::{Job, Progress};
-use crate::page::common::message::Msg;
 use crate::page::common::message::tools::SvgExportMsg;
+use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::dialog_header;
@@ -13,8 +12,10 @@ use crate::page::common::widgets::memoized_component::{Part, on_event, part};
 use crate::page::timeline::{Timeline, emit_deferred};
 use js_sys::encode_uri_component;
 use raftglass_embed::Speed;
+use raftglass_script::script::Concept;
 use raftglass_sim::{Micros, Record, ReplayEnd, World};
-use raftglass_text::share::picture as text;
+use raftglass_text::share::{picture as text, storyboard};
+use raftglass_text::{Label, thousandths};
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::share::picture::{Clip, Picture, Refusal, picture_in_pieces, still, still_of_scene};
 use raftglass_view::stage::board::Plan;
@@ -23,19 +24,28 @@ use std::mem;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{AttrValue, Callback, Event, Html, TargetCast as _, html};
 
-#[derive(Default)]
-pub struct SvgExportTool {
-    /// The current options; `None` while the dialog is closed.
-    options: Option<SvgExportOptions>,
+/// The state of the open dialog.
+pub struct PictureDialog {
+    /// Virtual time of the playhead when the dialog opened, in whole milliseconds. Nothing later is exported.
+    cursor: Micros,
+    still: Preview,
+    /// The concepts that the screen leaves out.
+    hidden: Vec<Concept>,
+    /// The reason why no animation is offered, if there is one.
+    refusal: Option<Label>,
+    /// Whether the storyboard is offered in place of an animation.
+    has_storyboard: bool,
+    /// The animation, once it has been chosen. It keeps its range while the still picture is shown.
+    animation: Option<Animation>,
+    shows_animation: bool,
 }
 
-struct SvgExportOptions {
-    /// Virtual time of the playhead, in milliseconds. Nothing later is exported.
-    cursor: u64,
-    /// Start and end of the exported range, in milliseconds of virtual time.
-    range: (u64, u64),
+struct Animation {
+    /// Start and end of the exported range; `None` while a field has no valid time.
+    range: (Option<Micros>, Option<Micros>),
     /// Speed of the animation, unless the range is too long for it.
     speed: Speed,
+    hidden: Vec<Concept>,
     /// The latest finished preview. It stays while the next one is drawn, so that the dialog keeps its size.
     preview: Option<Result<Preview, String>>,
     /// The drawing of `range`, while it is unfinished.
@@ -47,104 +57,169 @@ struct SvgExportOptions {
 struct Preview {
     picture: Picture,
     data_url: AttrValue,
+    /// The end of the file's name, without its extension.
+    suffix: String,
 }
 
 /// Selectable lengths of the animation, in seconds.
 const LENGTHS_SECS: [u64; 4] = [5, 10, 20, 30];
 const DEFAULT_LENGTH_SECS: u64 = 10;
 
-impl SvgExportTool {
-    /// Opens the dialog with the latest events as its range, or closes it.
-    pub fn open(&mut self, run: &RunState, timeline: &Timeline, open: bool) {
-        self.options = open.then(|| {
-            let cursor = run.session.now().0 / 1_000;
-            // Above the default speed, messages are hard to see.
-            let speed = run.playback.speed.min(Speed::START);
-            let end = default_end(timeline, cursor, virtual_millis(DEFAULT_LENGTH_SECS, speed));
-            let range = (start_of(end, DEFAULT_LENGTH_SECS, speed), end);
-            let mut options =
-                SvgExportOptions { cursor, range, speed, preview: None, job: None, saves_when_drawn: false };
-            options.draw(range, run, timeline);
-            options
-        });
+impl PictureDialog {
+    /// Draws the displayed moment, with the `scene` of the open task and the `plan` of its log view.
+    pub fn new(
+        run: &RunState,
+        scene: Option<&Scene>,
+        plan: Option<Plan>,
+        has_storyboard: bool,
+    ) -> PictureDialog {
+        let world = run.session.world();
+        let millis = world.now().0 / 1_000;
+        // The panels bring the ring back.
+        let plan = if *run.panels_open { None } else { plan };
+        let picture = match scene {
+            Some(scene) => still_of_scene(world, scene, plan),
+            None => still(world, None),
+        };
+        PictureDialog {
+            cursor: Micros::from_millis(millis),
+            still: Preview::new(picture, format!("{millis}ms-still")),
+            hidden: scene.map(|scene| scene.hidden.clone()).unwrap_or_default(),
+            refusal: match (plan, millis) {
+                (Some(_), _) => Some(text::ONLY_RING),
+                (None, 0) => Some(text::NO_TIME_PASSED),
+                (None, _) => None,
+            },
+            has_storyboard,
+            animation: None,
+            shows_animation: false,
+        }
     }
 
     pub fn handle_message(&mut self, run: &RunState, timeline: &Timeline, msg: &SvgExportMsg) {
-        let Some(options) = &mut self.options else { return };
-        match msg {
-            SvgExportMsg::Range(from, to) => options.draw((*from, *to), run, timeline),
-            SvgExportMsg::From(from) => options.draw((*from, options.range.1), run, timeline),
-            SvgExportMsg::To(to) => options.draw((options.range.0, *to), run, timeline),
-            SvgExportMsg::Continue => options.run_slice(run.on),
-            SvgExportMsg::Save => options.saves_when_drawn = true,
-            // It needs the open task: see `save_still`.
-            SvgExportMsg::SaveStill => {}
+        match (msg, &mut self.animation) {
+            (SvgExportMsg::Animate(is_chosen), animation) => {
+                self.shows_animation = *is_chosen;
+                if *is_chosen && animation.is_none() {
+                    *animation = Some(Animation::new(self.cursor, self.hidden.clone(), run, timeline));
+                }
+            }
+            (SvgExportMsg::Save, _) if !self.shows_animation => self.still.save(run),
+            (SvgExportMsg::Save, Some(animation)) => animation.saves_when_drawn = true,
+            (SvgExportMsg::Range(from, to), Some(animation)) => {
+                animation.draw((Some(*from), Some(*to)), run, timeline)
+            }
+            (SvgExportMsg::From(from), Some(animation)) => {
+                animation.draw((*from, animation.range.1), run, timeline)
+            }
+            (SvgExportMsg::To(to), Some(animation)) => {
+                animation.draw((animation.range.0, *to), run, timeline)
+            }
+            (SvgExportMsg::Continue, Some(animation)) => animation.run_slice(run.on),
+            (_, None) => {}
         }
-        if options.job.is_none()
-            && mem::take(&mut options.saves_when_drawn)
-            && let Some(Ok(preview)) = &options.preview
+        if let Some(animation) = &mut self.animation
+            && animation.job.is_none()
+            && mem::take(&mut animation.saves_when_drawn)
+            && let Some(Ok(preview)) = &animation.preview
         {
-            save(run, &format!("{}ms", options.range.0), &preview.picture);
+            preview.save(run);
         }
     }
 
     pub fn view(&self, on: &Callback<Msg>) -> Html {
-        let Some(options) = &self.options else { return Html::default() };
-        // The button stays during a drawing, which a click on it starts by taking the focus from a field.
-        let save_row = |status: Html| {
-            html! {
-                <div class="share-file">
-                    { Button { class: "main", ..Button::new(text::SAVE, SvgExportMsg::Save.into()) }.view(on) }
-                    { status }
-                </div>
-            }
+        html! {
+            <div class="share picture-export">
+                { dialog_header(text::TITLE, on) }
+                if self.refusal.is_none() {
+                    <div class="choice" role="radiogroup" aria-label={text::TITLE}>
+                        { self.radio(text::STILL, false, on) }
+                        { self.radio(text::MOVING, true, on) }
+                    </div>
+                }
+                { match &self.animation {
+                    Some(animation) if self.shows_animation => animation.view(self.cursor, on),
+                    _ => self.still_view(on),
+                } }
+            </div>
+        }
+    }
+
+    fn radio(&self, label: Label, is_animation: bool, on: &Callback<Msg>) -> Html {
+        let onchange = on.reform(move |_: Event| SvgExportMsg::Animate(is_animation).into());
+        html! {
+            <label>
+                <input type="radio" name="picture" checked={is_animation == self.shows_animation} {onchange} />
+                <span>{ label }</span>
+            </label>
+        }
+    }
+
+    fn still_view(&self, on: &Callback<Msg>) -> Html {
+        let storyboard = if self.refusal.is_some() && self.has_storyboard {
+            Button::new(storyboard::STORYBOARD, Msg::Dialog(Some(Dialog::Storyboard))).view(on)
+        } else {
+            Html::default()
         };
         html! {
-            <div class="share moving">
-                { dialog_header(text::MOVING, on) }
-                <p class="hint">{ text::ABOUT }</p>
-                <div class="share-file">{ options.fields(on) }</div>
-                if let Some(Ok(Preview { picture, data_url })) = &options.preview {
-                    <img src={data_url} alt={picture.title.clone()} />
-                }
-                { match (&options.job, &options.preview) {
-                    (Some(job), _) => save_row(job.view(text::DRAWING)),
-                    (None, Some(Ok(Preview { picture, .. }))) => save_row(html! {
-                        <p class="hint" role="status">{ text::size(picture.svg.len(), picture.millis) }</p>
-                    }),
-                    (None, Some(Err(error))) => html! { <p class="failed" role="status">{ error }</p> },
-                    (None, None) => Html::default(),
-                } }
-                <div class="share-file">{ Button::new(text::SAVE_STILL, SvgExportMsg::SaveStill.into()).view(on) }</div>
-            </div>
+            <>
+                <p class="hint">{ self.refusal.unwrap_or(text::STILL_ABOUT) }</p>
+                { self.still.view("on-paper") }
+                { save_row(storyboard, on) }
+            </>
         }
     }
 }
 
-/// Saves the displayed moment, with the picture of the open task if there is one.
-pub fn save_still(run: &RunState, scene: Option<&Scene>, plan: Option<Plan>) {
-    let world = run.session.world();
-    let picture = match scene {
-        Some(scene) => still_of_scene(world, scene, plan),
-        None => still(world, None),
-    };
-    save(run, &format!("{}ms-still", world.now().0 / 1_000), &picture);
+/// Renders *Save*, and `beside` it.
+fn save_row(beside: Html, on: &Callback<Msg>) -> Html {
+    html! {
+        <div class="share-file">
+            { Button::new(text::SAVE, SvgExportMsg::Save.into()).primary().view(on) }
+            { beside }
+        </div>
+    }
 }
 
-fn save(run: &RunState, suffix: &str, picture: &Picture) {
-    let name = format!("raftglass-{}-{suffix}.svg", run.session.world().setup().seed);
-    download::save(
-        File { name, content: Content::Text(picture.svg.clone().into(), "image/svg+xml") },
-        run.on,
-    );
+impl Preview {
+    fn new(picture: Picture, suffix: String) -> Preview {
+        let data_url = format!("data:image/svg+xml,{}", String::from(encode_uri_component(&picture.svg)));
+        Preview { picture, data_url: data_url.into(), suffix }
+    }
+
+    fn view(&self, class: &'static str) -> Html {
+        html! { <img {class} src={&self.data_url} alt={self.picture.title.clone()} /> }
+    }
+
+    fn save(&self, run: &RunState) {
+        let name = format!("raftglass-{}-{}.svg", run.session.world().setup().seed, self.suffix);
+        let content = Content::Text(self.picture.svg.clone().into(), "image/svg+xml");
+        download::save(File { name, content }, run.on);
+    }
 }
 
-impl SvgExportOptions {
+impl Animation {
+    /// Begins to draw the latest events before `cursor`.
+    fn new(cursor: Micros, hidden: Vec<Concept>, run: &RunState, timeline: &Timeline) -> Animation {
+        // Above the default speed, messages are hard to see.
+        let speed = run.playback.speed.min(Speed::START);
+        let end = default_end(timeline, cursor.0 / 1_000, virtual_millis(DEFAULT_LENGTH_SECS, speed));
+        let end = Micros::from_millis(end);
+        let range = (Some(start_of(end, DEFAULT_LENGTH_SECS, speed)), Some(end));
+        let mut animation =
+            Animation { range, speed, hidden, preview: None, job: None, saves_when_drawn: false };
+        animation.draw(range, run, timeline);
+        animation
+    }
+
     /// Begins to draw a range, in place of any unfinished drawing.
-    fn draw(&mut self, range: (u64, u64), run: &RunState, timeline: &Timeline) {
+    fn draw(&mut self, range: (Option<Micros>, Option<Micros>), run: &RunState, timeline: &Timeline) {
         self.range = range;
-        let (from, to) = (Micros::from_millis(self.range.0), Micros::from_millis(self.range.1));
-        let clip = Clip { from, to, speed: self.speed, title: None }.fitted();
+        let (Some(from), Some(to)) = range else {
+            (self.preview, self.job) = (Some(Err(text::NOT_A_TIME.to_string())), None);
+            return;
+        };
+        let clip = Clip { hidden: self.hidden.clone(), ..Clip::new(from, to, self.speed) }.fitted();
         let replay = replay_start(run, timeline, from);
         self.job = Some(Job::new(|progress| render_preview(replay, clip, progress)));
         self.run_slice(run.on);
@@ -158,14 +233,35 @@ impl SvgExportOptions {
         }
     }
 
-    fn fields(&self, on: &Callback<Msg>) -> Html {
-        let SvgExportOptions { cursor, range: (from, to), speed, .. } = *self;
+    fn view(&self, cursor: Micros, on: &Callback<Msg>) -> Html {
+        html! {
+            <>
+                <p class="hint">{ text::MOVING_ABOUT }</p>
+                <div class="share-file">{ self.fields(cursor, on) }</div>
+                if let Some(Ok(preview)) = &self.preview {
+                    { preview.view("") }
+                }
+                { match (&self.job, &self.preview) {
+                    // The button stays during a drawing, which a click on it starts by taking the focus from a field.
+                    (Some(job), _) => save_row(job.view(text::DRAWING), on),
+                    (None, Some(Ok(Preview { picture, .. }))) => save_row(html! {
+                        <p class="hint" role="status">{ text::size(picture.svg.len(), picture.millis) }</p>
+                    }, on),
+                    (None, Some(Err(error))) => html! { <p class="failed" role="status">{ error }</p> },
+                    (None, None) => Html::default(),
+                } }
+            </>
+        }
+    }
+
+    fn fields(&self, cursor: Micros, on: &Callback<Msg>) -> Html {
+        let Animation { range: (from, to), speed, .. } = *self;
         let field = |value, is_start| part(TimeField { value, is_start, cursor, on: on.clone() });
         let on_length = on_event(on, move |event: Event| {
             let seconds = event.target_dyn_into::<HtmlSelectElement>()?.value().parse().ok()?;
             Some(SvgExportMsg::Range(start_of(cursor, seconds, speed), cursor))
         });
-        let is_selected = |seconds| self.range == (start_of(cursor, seconds, speed), cursor);
+        let is_selected = |seconds| self.range == (Some(start_of(cursor, seconds, speed)), Some(cursor));
         html! {
             <>
                 <select aria-label={text::PART} onchange={on_length}>
@@ -184,9 +280,9 @@ impl SvgExportOptions {
 /// The field for one end of the range. It is memoized, because a render would erase what is being typed.
 #[derive(PartialEq)]
 struct TimeField {
-    value: u64,
+    value: Option<Micros>,
     is_start: bool,
-    cursor: u64,
+    cursor: Micros,
     on: Callback<Msg>,
 }
 
@@ -195,19 +291,26 @@ impl Part for TimeField {
         let TimeField { value, is_start, cursor, ref on } = *self;
         let on_change = on_event(on, move |event: Event| {
             let field = event.target_dyn_into::<HtmlInputElement>()?;
-            let time = cursor.min(field.value().parse().ok()?);
+            // A field without a number has the value NaN.
+            let micros = (field.value_as_number() * 1_000.0).round();
+            let time = (micros >= 0.0).then(|| Micros(micros as u64).min(cursor));
             // A time that is limited to the current one causes no render.
-            field.set_value(&time.to_string());
+            field.set_value(&in_millis(time));
             Some(if is_start { SvgExportMsg::From(time) } else { SvgExportMsg::To(time) })
         });
         html! {
             <label>
                 { if is_start { text::FROM } else { text::TO } }
-                <input type="number" min="0" max={cursor.to_string()} value={value.to_string()} onchange={on_change} />
+                <input type="number" min="0" max={thousandths(cursor.0)} step="any" value={in_millis(value)} onchange={on_change} />
                 { "ms" }
             </label>
         }
     }
+}
+
+/// Formats a time as the value of its field.
+fn in_millis(time: Option<Micros>) -> String {
+    time.map(|time| thousandths(time.0)).unwrap_or_default()
 }
 
 /// Returns the end of the default range of `length`: the playhead `cursor`, or shortly after the last notable
@@ -221,10 +324,9 @@ fn default_end(timeline: &Timeline, cursor: u64, length: u64) -> u64 {
     }
 }
 
-/// Returns the start, in milliseconds of virtual time, of an animation that lasts `seconds` and ends at
-/// `end`.
-fn start_of(end: u64, seconds: u64, speed: Speed) -> u64 {
-    end.saturating_sub(virtual_millis(seconds, speed))
+/// Returns the start of an animation that lasts `seconds` and ends at `end`.
+fn start_of(end: Micros, seconds: u64, speed: Speed) -> Micros {
+    Micros(end.0.saturating_sub(1_000 * virtual_millis(seconds, speed)))
 }
 
 /// Returns the milliseconds of virtual time that an animation of `seconds` covers.
@@ -263,6 +365,5 @@ async fn render_preview(
             Refusal::TooLong(_) => text::part_too_long(Clip::max_length()),
             _ => refusal.message(),
         })?;
-    let data_url = format!("data:image/svg+xml,{}", String::from(encode_uri_component(&picture.svg)));
-    Ok(Preview { picture, data_url: data_url.into() })
+    Ok(Preview::new(picture, format!("{}ms", clip.from.0 / 1_000)))
 }

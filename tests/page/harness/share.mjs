@@ -19,3 +19,20 @@ export async function fileOf(page) {
   await page.keyboard.press("Escape");
   return { name: download.suggestedFilename(), text: await readFile(await download.path(), "utf8") };
 }
+
+/** Opens *Share* › *Export a picture*, and returns the dialog. */
+export async function openPicture(page) {
+  await openShare(page);
+  await page.getByRole("button", { name: "Export a picture" }).click();
+  const dialog = page.getByRole("dialog", { name: "Picture" });
+  await dialog.getByRole("img").waitFor();
+  return dialog;
+}
+
+/** Opens that dialog, and chooses the animation. */
+export async function openAnimation(page) {
+  const dialog = await openPicture(page);
+  await dialog.getByText("Animation", { exact: true }).click();
+  await dialog.getByRole("status").filter({ hasText: "plays for" }).waitFor();
+  return dialog;
+}

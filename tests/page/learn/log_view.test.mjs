@@ -98,12 +98,3 @@ test("a selected server has no second highlight", async (t) => {
   await page.locator('[data-server="S1"]').click();
   await soon(() => page.locator("[data-highlight]").evaluateAll((all) => all.map(({ dataset }) => dataset.highlight)), ["S2"]);
 });
-
-test("Save a still picture saves the step as it is shown", async (t) => {
-  const page = await open(t, BACKUP, "Each refusal");
-  await page.keyboard.press("Control+k");
-  await page.locator("dialog [role=combobox]").fill("Export an animation");
-  await page.keyboard.press("Enter");
-  const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Save a still picture" }).click()]);
-  assert.match(readFileSync(await download.path(), "utf8"), />term 5 from index 2</);
-});

@@ -97,7 +97,7 @@ test("commands that leave the run as it is", async (t) => {
       ["New run", "New run", "Cancel"],
       ["Share this run"],
       ["Embed in a page"],
-      ["Export an animation", "Animation"],
+      ["Export a picture", "Picture"],
       ["Navigation and branches"],
       ["Learn"],
       ["Debug your own Raft"],

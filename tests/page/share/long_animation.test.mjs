@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { rendered } from "../harness/activity.mjs";
 import { openCluster } from "../harness/open.mjs";
-import { openShare } from "../harness/share.mjs";
+import { openAnimation } from "../harness/share.mjs";
 
 const STORY = `raftglass servers=3 seed=7
 elect S1
@@ -27,9 +27,7 @@ const LONG = "raftglass servers=3 election-timeout=60..60s heartbeat=30s\nelect 
 async function openExport(t, script, speed) {
   const query = `?paused&at=end&speed=${speed}&script=${encodeURIComponent(script)}`;
   const { page } = await openCluster(t, { query, panels: true });
-  await openShare(page);
-  await page.getByRole("button", { name: "Export an animation" }).click();
-  const dialog = page.getByRole("dialog", { name: "Animation" });
+  const dialog = await openAnimation(page);
   /** @type {(from: number, to: number) => Promise<string>} */
   const choose = async (from, to) => {
     for (const [name, value] of [["to", to], ["From", from]]) {
@@ -51,6 +49,18 @@ test("a write, a crash and a restart fit into one animation, and a short part ke
   const words = (await readFile(await download.path(), "utf8")).replace(/<[^>]+>/g, "");
   for (const event of [/set x 5/, /S1 crashes/, /S1 restarts/]) assert.ok(event.test(words), `${event} is missing`);
   assert.match(await choose(0, 100), /plays for 7 s$/);
+});
+
+test("a time may have decimals, and a field without a time is refused until it is corrected", async (t) => {
+  const { dialog, choose } = await openExport(t, STORY, "10");
+  assert.match(await choose(200.5, 300.125), /plays for 7 s$/);
+  assert.match(decodeURIComponent(await dialog.getByRole("img").getAttribute("src")), /from 0\.200 s to 0\.300 s/);
+  const fields = ["From", "to"].map((name) => dialog.getByRole("spinbutton", { name }));
+  assert.deepEqual(await Promise.all(fields.map((field) => field.inputValue())), ["200.5", "300.125"]);
+  for (const [from, to] of [[-5, 300], [200, ""]]) {
+    assert.equal(await choose(from, to), "Enter both times in milliseconds, such as 0 or 200.5.");
+  }
+  assert.match(await choose(200, 300), /plays for 7 s$/);
 });
 
 test("a slow pace is kept if the part fits, and is otherwise raised only as far as needed", async (t) => {

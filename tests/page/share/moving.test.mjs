@@ -5,15 +5,13 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { violations } from "../harness/axe.mjs";
 import { openCluster } from "../harness/open.mjs";
-import { openShare } from "../harness/share.mjs";
+import { openAnimation } from "../harness/share.mjs";
 
 test("the last seconds of a run are saved as a moving picture", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?speed=10&seed=91" });
   await cluster.commit("set x 5");
   await cluster.stop();
-  await openShare(page);
-  await page.getByRole("button", { name: "Export an animation" }).click();
-  const dialog = page.getByRole("dialog", { name: "Animation" });
+  const dialog = await openAnimation(page);
   const image = dialog.getByRole("img");
   // As an image it has a size only if it is an SVG that can be read.
   assert.equal(await image.evaluate((element) => element.decode().then(() => element.naturalWidth)), 640);
@@ -40,9 +38,7 @@ test("where nothing has happened lately, the picture shows what came last", asyn
   const { timeUs } = await cluster.view();
   await cluster.until((view) => view.timeUs > timeUs + 1_000_000, "a second to pass");
   await cluster.stop();
-  await openShare(page);
-  await page.getByRole("button", { name: "Export an animation" }).click();
-  const dialog = page.getByRole("dialog", { name: "Animation" });
+  const dialog = await openAnimation(page);
   const [from, to] = await Promise.all(["from", "to"].map((name) => dialog.getByRole("spinbutton", { name }).inputValue()));
   assert.ok(Number(from) < timeUs / 1_000 && Number(to) < timeUs / 1_000 + 100, `${from} to ${to} ms; x was set before ${timeUs} µs`);
   await dialog.getByRole("img").waitFor();

@@ -100,13 +100,15 @@ pub const PICTURE_TO: Label = label!("End, in virtual time (default: the end of 
 pub const PICTURE_SPEED: Label = label!("1/1000 to 10 times real time (default: 1/50, or faster to fit)");
 pub const PICTURE_STILL: Label =
     label!("Draw only the moment at --to, in light colours, for slides and print");
+pub const PICTURE_STEP: Label =
+    label!("Draw step N of a lesson or figure as a still, with its labels and marks");
 pub const PICTURE_TITLE: Label = label!("Description for screen readers");
 pub const PICTURE_OUTPUT: Label =
     label!("Output file; - is standard output (default: the input's name with .svg)");
 pub const PICTURE_STATUSES: Label = label!(
     "0  The picture was written
 1  A line of the script fails
-2  The file cannot be read or has an error, or the time range cannot be drawn"
+2  The file cannot be read or has an error, or the picture cannot be drawn"
 );
 
 pub const EXAM: Label = label!("Generate a Raft exam and its answer key, for paper or Moodle");

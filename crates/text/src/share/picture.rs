@@ -1,4 +1,4 @@
-//! The animated SVG (“moving picture”): its dialog, its errors, and the messages of `raftglass picture`.
+//! Still and animated pictures: their dialog, their errors, and the messages of `raftglass picture`.
 
 use crate::Label;
 use crate::common::errors::replay_error;
@@ -50,10 +50,19 @@ pub fn size(bytes: usize, millis: u64) -> String {
 }
 
 pub const FOR_MATERIAL: Label = label!("For pages and slides");
+pub const TITLE: Label = label!("Picture");
+pub const MAKE: Label = label!("Export a picture");
+/// Search terms for the palette.
+pub const SYNONYMS: Label = label!("still animation svg image");
+pub const ABOUT: Label = label!("The cluster as an SVG file");
+pub const STILL: Label = label!("Still");
 pub const MOVING: Label = label!("Animation");
-pub const ABOUT: Label =
-    label!("An animated SVG of a part of this run. It plays in READMEs, wikis and slides, without scripts.");
-pub const MAKE: Label = label!("Export an animation");
+pub const STILL_ABOUT: Label = label!("For slides and paper.");
+pub const MOVING_ABOUT: Label = label!("Plays in READMEs and web pages, but not in PowerPoint or Keynote.");
+pub const ONLY_RING: Label = label!("Only the ring can be animated, and this script hides it.");
+pub const NO_TIME_PASSED: Label = label!("No time has passed, so there is nothing to animate.");
+/// Error for a field of the range that is empty, or has no valid time.
+pub const NOT_A_TIME: Label = label!("Enter both times in milliseconds, such as 0 or 200.5.");
 pub const PART: Label = label!("Part of the run");
 /// Label of the field for the virtual time at which an animated SVG starts.
 pub const FROM: Label = label!("From");
@@ -61,7 +70,6 @@ pub const FROM: Label = label!("From");
 pub const TO: Label = label!("to");
 pub const DRAWING: Label = label!("Drawing the animation…");
 pub const SAVE: Label = label!("Save as SVG");
-pub const SAVE_STILL: Label = label!("Save a still picture");
 
 /// Returns the label of the option to export the last `millis` milliseconds before the current position as an
 /// animated SVG.
@@ -85,6 +93,27 @@ pub const NO_SPEED: Label = label!("--speed needs a value from 1/1000 to 10, suc
 
 pub const STILL_HAS_NO_RANGE: Label =
     label!("--still draws one moment, so it does not accept --from or --speed. Choose the moment with --to.");
+
+/// Returns the error for an animation of a script with `hide ring`.
+pub fn only_ring() -> String {
+    t!(
+        "{reason} Draw a step with --step N, the end with --still, or all steps with raftglass storyboard.",
+        reason = ONLY_RING
+    )
+}
+
+/// Returns the error for an animation of a run that ends at time 0.
+pub fn nothing_to_animate() -> String {
+    t!("{reason} Add --still, or continue the run with --to.", reason = NO_TIME_PASSED)
+}
+
+/// Error for `--step` with a plain run.
+pub const NO_STEPS: Label = label!("This run has no steps. Draw a moment of it with --still and --to.");
+
+/// Returns the error for `--step` with a number that the script does not have.
+pub fn no_such_step(last: usize) -> String {
+    t!("There is no such step. The first is --step 1, and the last is --step {last}.", last)
+}
 
 /// Returns the error for an output file whose extension names a format other than SVG.
 pub fn only_svg(file: &str) -> String {

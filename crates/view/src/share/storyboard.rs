@@ -97,7 +97,7 @@ pub async fn storyboard_in_pieces(
         return Err(labels::NO_STEPS.to_string());
     }
     let challenge = Challenge::with_optional_goals(script);
-    if challenge.is_none() && steps::count_without_prompts(script) > MAX_STEPS {
+    if steps::count(script) > MAX_STEPS {
         return Err(labels::too_many_steps(MAX_STEPS));
     }
     let review = script.review(max_events);

@@ -6,6 +6,7 @@ use crate::page::common::browser::RunSlot;
 use crate::page::common::dom::clipboard::CopyResult;
 use crate::page::common::dom::generated_file::File;
 use raftglass_node::store::StorageError;
+use raftglass_sim::Micros;
 use raftglass_view::embedding::embed_code::Embedding;
 use raftglass_view::embedding::presenter_keys::Press;
 use raftglass_view::share::grading::Table;
@@ -81,17 +82,17 @@ pub enum StoryboardMsg {
 
 #[derive(Debug)]
 pub enum SvgExportMsg {
-    /// Sets the start and end of the exported image, in milliseconds of virtual time.
-    Range(u64, u64),
-    /// Sets only the start.
-    From(u64),
+    /// Chooses the animation, or the still picture.
+    Animate(bool),
+    /// Sets the start and end of the animation.
+    Range(Micros, Micros),
+    /// Sets only the start; `None` if its field has no valid time.
+    From(Option<Micros>),
     /// Sets only the end.
-    To(u64),
+    To(Option<Micros>),
     /// Continues drawing the preview for one time slice.
     Continue,
     Save,
-    /// Saves the displayed moment as a still picture.
-    SaveStill,
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -82,7 +82,7 @@ pub fn all(run: &RunState, has_storyboard: bool) -> Vec<PageCommand> {
         key(names::COMMAND_LINE, "/", Command::CommandLine),
         dialog(names::NEW_RUN, "N", Dialog::NewRun).synonyms(synonyms::NEW_RUN),
         dialog(names::SHARE, "", Dialog::Share).synonyms(synonyms::SHARE),
-        dialog(picture::MAKE, "", Dialog::Picture),
+        dialog(picture::MAKE, "", Dialog::Picture).synonyms(picture::SYNONYMS),
         dialog(EMBED, "", Dialog::Embed).synonyms(synonyms::EMBED),
         command(names::LIGHT, "", Msg::Theme(Some(Theme::Light))),
         command(names::DARK, "", Msg::Theme(Some(Theme::Dark))),

@@ -5,6 +5,7 @@ use super::clip::{Clip, FPS};
 use super::disks::{self, HEADING_HEIGHT, NAMES_WIDTH};
 use super::labels::ShortForms;
 use super::recording::{Flight, Frame, Recording};
+use super::still::markup;
 use super::svg::{
     HEADER_HEIGHT, SIDE_MARGIN, STYLE, grid, header, lines, log_column, sentence_lines, service, sheet,
 };
@@ -20,6 +21,7 @@ use crate::stage::message_icons::Glyph;
 use crate::stage::moving::WHOLE;
 use crate::stage::server_shape::ServerShape;
 use raftglass_raft::{Index, Payload, Term};
+use raftglass_script::script::Concept;
 use raftglass_text as text;
 use raftglass_text::share::picture;
 use raftglass_trace::Pause;
@@ -33,56 +35,85 @@ const STAGE_HEIGHT: i32 = 370;
 /// Height of the cluster's drawing with more than five servers, in CSS pixels.
 const LARGE_STAGE_HEIGHT: i32 = 420;
 const ROW_HEIGHT: i32 = 38;
-const COLUMN: f64 = 64.0;
-const CELL: Cell =
-    Cell { column: COLUMN, height: 34, letter: cell::LETTER, has_term: true, has_only_term: false };
+const CELL_HEIGHT: i32 = 34;
 const PROGRESS_HEIGHT: i32 = 34;
+/// Width of the visible cells, of a column with commands, and of one with only terms, in CSS pixels.
+const LOGS_WIDTH: i32 = WIDTH - 2 * SIDE_MARGIN - NAMES_WIDTH;
+const COLUMN: f64 = 64.0;
+const TERM_COLUMN: f64 = 36.0;
 /// Maximum width of a line of narration, where an ASCII character counts as 2 and any other as 3.
 const MAX_LINE_WIDTH: usize = 152;
 /// Length of the pause at the end, in frames, which leaves time to read the last sentence.
 const PAUSE_FRAMES: usize = 100;
 
+/// A part of the picture. The parts are listed in the order in which they are drawn.
+enum Part {
+    /// Markup that is the same in all frames, such as the tags around a layer.
+    Markup(String),
+    /// Shapes that appear and disappear between frames.
+    Layer(Content),
+    /// The messages, which move on their own.
+    Flights,
+}
+
+/// The subject of a [`Part::Layer`]. A number is a server's position in the ring.
+enum Content {
+    Sentence,
+    ServiceBehindRing,
+    ServiceInFrontOfRing,
+    Lines,
+    Disc(usize),
+    /// A timer, with the attributes that animate its arc.
+    Timer(usize, String),
+    Words(usize),
+    RowHeads,
+    Cells,
+}
+
+/// An SVG fragment with its CSS class.
+type Fragment = (String, String);
+
+impl Part {
+    /// Returns the number of pieces of work in which the part is drawn.
+    fn pieces(&self, recording: &Recording) -> usize {
+        match self {
+            Part::Markup(_) => 0,
+            Part::Layer(_) => recording.frames.len(),
+            Part::Flights => recording.flights.len(),
+        }
+    }
+}
+
+/// Draws the picture, and awaits `pause` before each piece of the work.
 pub async fn draw(recording: &Recording, clip: &Clip, pause: &mut impl Pause) -> Picture {
-    let servers = recording.frames.first().map_or(0, |frame| frame.servers.len());
-    let last = recording.frames.len().saturating_sub(1);
-    let stage = if servers > 5 { LARGE_STAGE_HEIGHT } else { STAGE_HEIGHT };
-    let logs = HEADER_HEIGHT + ROW_HEIGHT * i32::try_from(servers).unwrap_or_default();
-    let mut writer = SvgWriter {
-        recording,
-        last,
-        ring: Ring::round(servers, f64::from(WIDTH), f64::from(stage)),
-        animations: Animations::new(last, PAUSE_FRAMES, recording.still),
-        pause,
-        layers: 0,
-    };
-    let logs_top = SENTENCE_HEIGHT + stage + HEADING_HEIGHT + 8;
-    let [behind, in_front] = writer.service().await;
-    let sentence = writer.sentence().await;
-    let cluster = [writer.lines().await, writer.flights().await, writer.servers().await].concat();
-    let disks = writer.logs(logs).await;
-    let parts = [
-        sentence,
-        // Servers are drawn last, so that messages pass beneath their sender and receiver.
-        format!("<g transform=\"translate(0 {SENTENCE_HEIGHT})\">{behind}{cluster}{in_front}</g>"),
-        format!("<g transform=\"translate({SIDE_MARGIN} {logs_top})\">{disks}</g>"),
-        format!(
-            "<g transform=\"translate({SIDE_MARGIN} {})\">{}</g>",
-            logs_top + logs + 6,
-            writer.progress_bar(clip)
-        ),
-    ];
-    let height = logs_top + logs + 6 + PROGRESS_HEIGHT;
-    let millis = (last + PAUSE_FRAMES) as u64 * 1_000 / FPS;
-    let title = clip.title.clone().unwrap_or_else(|| picture::title(servers, clip.from, clip.to));
-    let svg = format!(
-        "{}<style>{STYLE}{}</style>{}{}{}</svg>\n",
-        header(WIDTH, height, &title, &description(recording)),
-        writer.animations.rules(millis),
-        definitions(recording),
-        background(height, stage),
-        parts.concat()
-    );
-    Picture { svg, title, millis }
+    let mut writer = SvgWriter::new(recording, clip);
+    let parts = writer.parts();
+    let total: usize = parts.iter().map(|part| part.pieces(recording)).sum();
+    let (mut body, mut done) = (String::new(), 0);
+    for part in &parts {
+        match part {
+            Part::Markup(markup) => body += markup,
+            Part::Layer(content) => {
+                let (mut layer, mut fragments) = (Layer::default(), Vec::new());
+                for (number, frame) in recording.frames.iter().enumerate() {
+                    pause(done + number, total).await;
+                    if writer.may_change(content, number) {
+                        fragments = writer.fragments(content, frame);
+                    }
+                    fragments.iter().for_each(|(class, svg)| layer.show(number, class, svg.clone()));
+                }
+                body += &writer.animations.layer(&layer);
+            }
+            Part::Flights => {
+                for (number, flight) in recording.flights.iter().enumerate() {
+                    pause(done + number, total).await;
+                    body.extend(writer.flight(flight));
+                }
+            }
+        }
+        done += part.pieces(recording);
+    }
+    writer.finish(&body)
 }
 
 /// Returns all sentences of the narration in order, for the `<desc>` element.
@@ -126,100 +157,168 @@ fn definitions(recording: &Recording) -> String {
     definitions
 }
 
-struct SvgWriter<'a, P> {
+struct SvgWriter<'a> {
     recording: &'a Recording,
+    clip: &'a Clip,
+    /// Index of the last frame.
     last: usize,
     ring: Ring,
+    cell: Cell,
+    short_forms: ShortForms,
     animations: Animations,
-    pause: &'a mut P,
-    /// Number of calls of [`SvgWriter::layer`] that have finished.
-    layers: usize,
 }
 
-impl<P: Pause> SvgWriter<'_, P> {
-    /// Reports the progress at this frame of the current layer.
-    async fn pause(&mut self, frame: usize) {
-        // The sentence, the lines, the heads of the rows and the cells have a layer each, and a server has three.
-        let (frames, layers) = (self.last + 1, 4 + 3 * self.ring.servers.len());
-        (self.pause)(self.layers * frames + frame, layers * frames).await;
-    }
-
-    /// Renders a part of the picture that changes between frames. `show` is called for each frame, with a
-    /// callback that takes a CSS class and an SVG fragment visible in that frame.
-    async fn layer(&mut self, show: impl Fn(&Frame, &mut dyn FnMut(&str, String))) -> String {
-        let mut layer = Layer::default();
-        for (number, frame) in self.recording.frames.iter().enumerate() {
-            show(frame, &mut |class, svg| layer.show(number, class, svg));
-            self.pause(number).await;
+impl<'a> SvgWriter<'a> {
+    fn new(recording: &'a Recording, clip: &'a Clip) -> SvgWriter<'a> {
+        let servers = recording.frames.first().map_or(0, |frame| frame.servers.len());
+        let last = recording.frames.len().saturating_sub(1);
+        let has_only_term = clip.hidden.contains(&Concept::Commands);
+        SvgWriter {
+            recording,
+            clip,
+            last,
+            ring: Ring::round(servers, f64::from(WIDTH), f64::from(stage_height(servers))),
+            cell: Cell {
+                column: if has_only_term { TERM_COLUMN } else { COLUMN },
+                height: CELL_HEIGHT,
+                letter: cell::LETTER,
+                has_term: !clip.hidden.contains(&Concept::Terms),
+                has_only_term,
+            },
+            short_forms: ShortForms::default(),
+            animations: Animations::new(last, PAUSE_FRAMES, recording.still),
         }
-        self.layers += 1;
-        self.animations.layer(&layer)
     }
 
-    async fn sentence(&mut self) -> String {
-        self.layer(|frame, show| {
-            show("told", sentence_lines(&frame.sentence_or_default(), MAX_LINE_WIDTH).concat());
-        })
-        .await
+    fn hides(&self, concept: Concept) -> bool {
+        self.clip.hidden.contains(&concept)
     }
 
-    async fn lines(&mut self) -> String {
-        let ring = self.ring.clone();
-        self.layer(|frame, show| {
-            lines(&ring, frame).iter().for_each(|line| show("", line.to_string()));
-        })
-        .await
+    /// Returns the upper edge of the indexes.
+    fn logs_top(&self) -> i32 {
+        SENTENCE_HEIGHT + stage_height(self.ring.servers.len()) + HEADING_HEIGHT + 8
     }
 
-    /// Renders the parts of the service that are behind the ring, and those in front of it.
-    async fn service(&mut self) -> [String; 2] {
-        let (mut layers, mut number) = ([Layer::default(), Layer::default()], 0);
-        for frames in self.recording.frames.chunk_by(|one, other| one.service == other.service) {
-            let parts = frames.first().map(|frame| service(&self.ring, frame, true)).unwrap_or_default();
-            for _ in frames {
-                for (layer, shapes) in layers.iter_mut().zip(&parts) {
-                    shapes.iter().for_each(|shape| layer.show(number, "", shape.clone()));
+    fn logs_height(&self) -> i32 {
+        HEADER_HEIGHT + ROW_HEIGHT * self.ring.servers.len() as i32
+    }
+
+    fn progress_top(&self) -> i32 {
+        let logs = if self.hides(Concept::Logs) { -HEADING_HEIGHT } else { self.logs_height() };
+        self.logs_top() + logs + 6
+    }
+
+    fn parts(&mut self) -> Vec<Part> {
+        let mut parts = vec![Part::Layer(Content::Sentence)];
+        parts.extend(group(0, SENTENCE_HEIGHT, self.cluster()));
+        if !self.hides(Concept::Logs) {
+            parts.extend(group(SIDE_MARGIN, self.logs_top(), self.logs()));
+        }
+        parts.extend(group(SIDE_MARGIN, self.progress_top(), vec![Part::Markup(self.progress_bar())]));
+        parts
+    }
+
+    fn cluster(&mut self) -> Vec<Part> {
+        // Servers are drawn after the messages, which therefore pass beneath their sender and receiver.
+        let mut parts =
+            vec![Part::Layer(Content::ServiceBehindRing), Part::Layer(Content::Lines), Part::Flights];
+        for (server, at) in self.ring.servers.clone().into_iter().enumerate() {
+            let layers =
+                [Content::Disc(server), Content::Timer(server, self.timer(server)), Content::Words(server)];
+            let (x, y) = (at.x.round_ties_even() as i32, at.y.round_ties_even() as i32);
+            parts.extend(group(x, y, layers.map(Part::Layer).into()));
+        }
+        parts.push(Part::Layer(Content::ServiceInFrontOfRing));
+        parts
+    }
+
+    fn logs(&mut self) -> Vec<Part> {
+        let (height, scrolling) = (self.logs_height(), self.scrolling());
+        vec![
+            Part::Markup(disks::panel(NAMES_WIDTH + LOGS_WIDTH, height, !self.hides(Concept::Votes), true)),
+            Part::Layer(Content::RowHeads),
+            Part::Markup(format!(
+                "<svg x=\"{NAMES_WIDTH}\" width=\"{LOGS_WIDTH}\" height=\"{height}\"><g{scrolling}>"
+            )),
+            Part::Layer(Content::Cells),
+            Part::Markup("</g></svg>".to_owned()),
+        ]
+    }
+
+    /// Returns whether a layer has to be drawn again for this frame. The service is slow to draw, and rarely changes.
+    fn may_change(&self, content: &Content, frame: usize) -> bool {
+        let frames = &self.recording.frames;
+        let is_service = matches!(content, Content::ServiceBehindRing | Content::ServiceInFrontOfRing);
+        !is_service || frame == 0 || frames[frame].service != frames[frame - 1].service
+    }
+
+    /// Returns the fragments of a layer that are visible in a frame.
+    fn fragments(&self, content: &Content, frame: &Frame) -> Vec<Fragment> {
+        match content {
+            Content::Sentence => {
+                let mut sentence = frame.sentence_or_default();
+                if self.hides(Concept::Citations) {
+                    sentence.section = "";
                 }
-                number += 1;
-                self.pause(0).await;
+                vec![("told".to_owned(), sentence_lines(&sentence, MAX_LINE_WIDTH).concat())]
             }
-        }
-        layers.map(|layer| self.animations.layer(&layer))
-    }
-
-    async fn servers(&mut self) -> String {
-        let (ring, mut svg) = (self.ring.clone(), String::new());
-        for (server, at) in ring.servers.iter().enumerate() {
-            let _ = write!(svg, "<g transform=\"translate({:.0} {:.0})\">", at.x, at.y);
-            svg += &self
-                .server_layer(server, &|shape| vec![shape.disc().iter().map(Shape::to_string).collect()])
-                .await;
-            let arc = self.timer(server);
-            let timer = |shape: &ServerShape| {
+            Content::ServiceBehindRing => {
+                let [behind, _] = service(&self.ring, frame, true);
+                without_class(behind)
+            }
+            Content::ServiceInFrontOfRing => {
+                let [_, in_front] = service(&self.ring, frame, true);
+                without_class(in_front)
+            }
+            Content::Lines => without_class(lines(&self.ring, frame).iter().map(Shape::to_string)),
+            Content::Disc(server) => self.server(frame, *server, |shape| vec![markup(&shape.disc())]),
+            Content::Timer(server, arc) => self.server(frame, *server, |shape| {
                 vec![format!(
                     "<circle class=\"timer m\" r=\"{}\" pathLength=\"{WHOLE}\" stroke-dasharray=\"{WHOLE}\" \
                      transform=\"rotate(-90)\"{arc}/>",
                     shape.ring()
                 )]
-            };
-            svg += &self.server_layer(server, &timer).await;
-            svg += &self
-                .server_layer(server, &|shape| shape.words().iter().map(Shape::to_string).collect())
-                .await;
-            svg.push_str("</g>");
+            }),
+            Content::Words(server) => {
+                self.server(frame, *server, |shape| shape.words().iter().map(Shape::to_string).collect())
+            }
+            Content::RowHeads => without_class(row_tops().zip(&frame.servers).map(|(top, view)| {
+                disks::row_head(view, top + (CELL_HEIGHT + self.cell.band()) / 2, !self.hides(Concept::Votes))
+            })),
+            Content::Cells => self.cells(frame),
         }
-        svg
     }
 
-    /// Renders a layer with the fragments that `pieces` returns for the server at this position.
-    async fn server_layer(&mut self, server: usize, pieces: &dyn Fn(&ServerShape) -> Vec<String>) -> String {
+    /// Returns the fragments that `draw` returns for the server at this position, with the server's class.
+    fn server(
+        &self,
+        frame: &Frame,
+        server: usize,
+        draw: impl Fn(&ServerShape) -> Vec<String>,
+    ) -> Vec<Fragment> {
+        let Some(view) = frame.servers.get(server) else { return Vec::new() };
         let (names, radius) = (Names::default(), self.ring.radius.round() as i32);
-        self.layer(|frame, show| {
-            let Some(view) = frame.servers.get(server) else { return };
-            let shape = ServerShape { view, radius, names: &names, is_row_head: false };
-            pieces(&shape).into_iter().for_each(|piece| show(&shape.class(), piece));
-        })
-        .await
+        let shape = ServerShape { view, radius, names: &names, is_row_head: false };
+        draw(&shape).into_iter().map(|svg| (shape.class(), svg)).collect()
+    }
+
+    /// Returns the file, with `body` in front of the background.
+    fn finish(self, body: &str) -> Picture {
+        let (Clip { from, to, title, hidden, .. }, servers) = (self.clip, self.ring.servers.len());
+        let height = self.progress_top() + PROGRESS_HEIGHT;
+        let millis = (self.last + PAUSE_FRAMES) as u64 * 1_000 / FPS;
+        let title = title.clone().unwrap_or_else(|| picture::title(servers, *from, *to));
+        let classes: Vec<String> =
+            hidden.iter().map(|concept| format!("without-{}", concept.name())).collect();
+        let svg = format!(
+            "{}<style>{STYLE}{}</style>{}{}<g class=\"{}\">{body}</g></svg>\n",
+            header(WIDTH, height, &title, &description(self.recording)),
+            self.animations.rules(millis),
+            definitions(self.recording),
+            background(height, stage_height(servers)),
+            classes.join(" "),
+        );
+        Picture { svg, title, millis }
     }
 
     /// Returns the attributes that animate the arc of a server's timer.
@@ -230,15 +329,6 @@ impl<P: Pause> SvgWriter<'_, P> {
         let still = elapsed.get(self.recording.still).copied().unwrap_or_default();
         let style = self.animations.curve(&elapsed, 4.0, |value| format!("stroke-dashoffset:{value}"));
         format!(" stroke-dashoffset=\"{still}\"{style}")
-    }
-
-    async fn flights(&mut self) -> String {
-        let mut svg = String::new();
-        for flight in &self.recording.flights {
-            svg.extend(self.flight(flight));
-            self.pause(0).await;
-        }
-        svg
     }
 
     fn flight(&mut self, flight: &Flight) -> Option<String> {
@@ -301,74 +391,51 @@ impl<P: Pause> SvgWriter<'_, P> {
         let number = Glyph::ALL.iter().position(|glyph| *glyph == flight.glyph)?;
         let angle = self.ring.direction(from, to)?.to_degrees().round();
         let drawing = if flight.cargo.is_some() {
-            message::markup(flight, angle as i32)
+            message::markup(flight, angle as i32, self.cell.has_only_term)
         } else {
             format!("<use href=\"#w{number}\" transform=\"rotate({angle})\"/><use href=\"#g{number}\"/>")
         };
         Some(format!("<g class=\"{class}\"{at}{}>{drawing}</g>", self.animations.animation(keyframes)))
     }
 
-    async fn logs(&mut self, height: i32) -> String {
-        let width = WIDTH - 2 * SIDE_MARGIN - NAMES_WIDTH;
-        let window_of = |frame: &Frame| window(&frame.logs, width);
-        let mut svg = disks::panel(NAMES_WIDTH + width, height, true, true);
-        svg += &self
-            .layer(|frame, show| {
-                for (row, view) in (0..).zip(&frame.servers) {
-                    show(
-                        "",
-                        disks::row_head(
-                            view,
-                            HEADER_HEIGHT + ROW_HEIGHT * row + (CELL.height + CELL.band()) / 2,
-                            true,
-                        ),
-                    );
-                }
-            })
-            .await;
-        let offsets: Vec<f64> =
-            self.recording.frames.iter().map(|frame| -scroll_offset(&window_of(frame))).collect();
-        let shifted = if offsets.iter().any(|x| *x < 0.0) {
-            let still = one_decimal(offsets.get(self.recording.still).copied().unwrap_or_default());
-            let style = self
-                .animations
-                .curve(&offsets, 0.1, |x| format!("transform:translate({}px,0)", one_decimal(x)));
-            format!(" class=\"m\" transform=\"translate({still} 0)\"{style}")
-        } else {
-            String::new()
-        };
-        let short_forms = ShortForms::default();
-        let short_form = |payload: &Payload| short_forms.get(payload);
-        let cells = self
-            .layer(|frame, show| {
-                let visible = window_of(frame);
-                // The whole layer is shifted by the scroll offset.
-                let unshifted = Window { cut: visible.cut - scroll_offset(&visible), ..visible };
-                for heading in indexes::headings(&unshifted, last_index(&frame.logs), CELL) {
-                    show("log-indexes", heading.to_string());
-                }
-                let keys = command_label::KeyForms::of(&frame.logs, &visible, CELL, &short_form);
-                for index in (visible.first..visible.first + visible.columns).map(Index) {
-                    let x = (index.0 as f64 - 1.0) * COLUMN;
-                    let rows = (0..).map(|row| HEADER_HEIGHT + ROW_HEIGHT * row).zip(&frame.logs);
-                    log_column(index, index.0 == visible.first, x, CELL, (&keys, &short_form), rows, show);
-                }
-                let grid = grid(Window { first: 1, cut: 0.0, ..visible }, f64::INFINITY, ROW_HEIGHT, CELL);
-                for outline in frame.lost_writes.iter().filter_map(|write| write.outline(&grid, &frame.logs))
-                {
-                    show("", outline.to_string());
-                }
-            })
-            .await;
-        let _ = write!(
-            svg,
-            "<svg x=\"{NAMES_WIDTH}\" width=\"{width}\" height=\"{height}\"><g{shifted}>{cells}</g></svg>"
-        );
-        svg
+    /// Returns the attributes that scroll the cells to the newest entries.
+    fn scrolling(&mut self) -> String {
+        let offset = |frame: &Frame| -scroll_offset(&window(&frame.logs, self.cell));
+        let offsets: Vec<f64> = self.recording.frames.iter().map(offset).collect();
+        if offsets.iter().all(|x| *x >= 0.0) {
+            return String::new();
+        }
+        let still = one_decimal(offsets.get(self.recording.still).copied().unwrap_or_default());
+        let style =
+            self.animations.curve(&offsets, 0.1, |x| format!("transform:translate({}px,0)", one_decimal(x)));
+        format!(" class=\"m\" transform=\"translate({still} 0)\"{style}")
+    }
+
+    /// Returns the visible indexes and entries, at their positions before scrolling.
+    fn cells(&self, frame: &Frame) -> Vec<Fragment> {
+        let (cell, logs) = (self.cell, &frame.logs);
+        let mut fragments = Vec::new();
+        let mut show = |class: &str, svg: String| fragments.push((class.to_owned(), svg));
+        let visible = window(logs, cell);
+        let unshifted = Window { cut: visible.cut - scroll_offset(&visible), ..visible };
+        for heading in indexes::headings(&unshifted, last_index(logs), cell) {
+            show("log-indexes", heading.to_string());
+        }
+        let short_form = |payload: &Payload| self.short_forms.get(payload);
+        let keys = command_label::KeyForms::of(logs, &visible, cell, &short_form);
+        for index in (visible.first..visible.first + visible.columns).map(Index) {
+            let (x, rows) = ((index.0 as f64 - 1.0) * cell.column, row_tops().zip(logs));
+            log_column(index, index.0 == visible.first, x, cell, (&keys, &short_form), rows, &mut show);
+        }
+        let grid = grid(Window { first: 1, cut: 0.0, ..visible }, f64::INFINITY, ROW_HEIGHT, cell);
+        for outline in frame.lost_writes.iter().filter_map(|write| write.outline(&grid, logs)) {
+            show("", outline.to_string());
+        }
+        fragments
     }
 
     /// Renders the progress bar, coloured by the leader's term.
-    fn progress_bar(&mut self, clip: &Clip) -> String {
+    fn progress_bar(&mut self) -> String {
         let width = WIDTH - 2 * SIDE_MARGIN;
         let x = |frame: usize| frame as i32 * width / (self.last.max(1) as i32);
         let mut svg = format!("<path class=\"time\" d=\"M0 12H{width}\"/>");
@@ -391,16 +458,35 @@ impl<P: Pause> SvgWriter<'_, P> {
             svg,
             "<g class=\"m\" transform=\"translate({still} 0)\"{style}><circle class=\"now\" cy=\"12\" r=\"5\"/></g>\
              <text class=\"moment\" y=\"28\">{}</text><text class=\"moment end\" x=\"{width}\" y=\"28\">{}</text>",
-            text::seconds(clip.from.0),
-            text::seconds(clip.to.0)
+            text::seconds(self.clip.from.0),
+            text::seconds(self.clip.to.0)
         );
         svg
     }
 }
 
+fn stage_height(servers: usize) -> i32 {
+    if servers > 5 { LARGE_STAGE_HEIGHT } else { STAGE_HEIGHT }
+}
+
+/// Returns `parts` in a group whose origin is at `(x, y)`.
+fn group(x: i32, y: i32, parts: Vec<Part>) -> impl Iterator<Item = Part> {
+    let start = Part::Markup(format!("<g transform=\"translate({x} {y})\">"));
+    [start].into_iter().chain(parts).chain([Part::Markup("</g>".to_owned())])
+}
+
+fn without_class(fragments: impl IntoIterator<Item = String>) -> Vec<Fragment> {
+    fragments.into_iter().map(|svg| (String::new(), svg)).collect()
+}
+
+/// Returns the upper edge of each row of the logs.
+fn row_tops() -> impl Iterator<Item = i32> {
+    (0..).map(|row| HEADER_HEIGHT + ROW_HEIGHT * row)
+}
+
 /// Returns the visible columns of the logs, scrolled to the newest entries.
-fn window(logs: &[LogView], width: i32) -> Window {
-    let extent = Extent { view: f64::from(width), last_index: last_index(logs), column: COLUMN };
+fn window(logs: &[LogView], cell: Cell) -> Window {
+    let extent = Extent { view: f64::from(LOGS_WIDTH), last_index: last_index(logs), column: cell.column };
     extent.window(extent.end())
 }
 
@@ -410,5 +496,5 @@ fn last_index(logs: &[LogView]) -> u64 {
 
 /// Returns the scroll offset of the logs for a window, in pixels.
 fn scroll_offset(window: &Window) -> f64 {
-    (window.first as f64 - 1.0) * COLUMN + window.cut
+    (window.first as f64 - 1.0) * window.column + window.cut
 }

@@ -9,6 +9,7 @@ use crate::stage::board::{Board, Layout, Plan, Table};
 use crate::stage::logs::command_label::{KeyForms, short_form};
 use crate::stage::logs::window::Window;
 use crate::stage::reason::Reason;
+use crate::stage::service::LostWrite;
 use raftglass_raft::Index;
 use raftglass_sim::World;
 use std::fmt::Write as _;
@@ -16,10 +17,13 @@ use std::fmt::Write as _;
 /// The size into which the table is fitted, and the picture's border around it, in CSS pixels.
 const MAX_SIZE: (i32, i32) = (1040, 520);
 const BORDER: i32 = 12;
+/// The width of a laptop's screen, up to which the picture grows before it crops the logs.
+const MAX_CROWDED_WIDTH: i32 = 1440;
 
 pub fn draw(world: &World, frame: &Frame, reason: Option<&Reason>, scene: &Scene, mut plan: Plan) -> Drawn {
     plan.make_room_for_messages(world);
-    let layout = Layout::new(plan, MAX_SIZE.0, MAX_SIZE.1);
+    let [usual, wide] = [MAX_SIZE.0, MAX_CROWDED_WIDTH].map(|width| Layout::new(plan, width, MAX_SIZE.1));
+    let layout = if wide.columns > usual.columns { wide } else { usual };
     let layout = layout.moved(BORDER - layout.left, BORDER - layout.upper_edge());
     let (width, mut height) = (layout.width() + 2 * BORDER, layout.height() + 2 * BORDER);
     let ring = layout.ring(width.into(), height.into());
@@ -36,10 +40,13 @@ pub fn draw(world: &World, frame: &Frame, reason: Option<&Reason>, scene: &Scene
     svg += &cells(table);
     svg += &still::servers(&ring, frame, scene.servers);
     svg += &still::messages(world, &ring, scene);
-    if let Some(reason) = reason {
-        let ((x, y), marks) = (layout.origin(), reason.log_marks(&layout.grid(window), logs).shapes);
+    let words = reason.map(|reason| reason.words(world.members()));
+    if let Some(words) = words.or_else(|| frame.lost_writes.last().map(LostWrite::words)) {
+        let ((x, y), grid) = (layout.origin(), layout.grid(window));
+        let mut marks = reason.map(|reason| reason.log_marks(&grid, logs).shapes).unwrap_or_default();
+        marks.extend(frame.lost_writes.iter().filter_map(|write| write.outline(&grid, logs)));
         let inset = BORDER + disks::PADDING;
-        let (words, words_height) = disks::reason(&reason.words(world.members()), width - 2 * inset, height);
+        let (words, words_height) = disks::reason(&words, width - 2 * inset, height);
         let _ = write!(svg, "<g transform=\"translate({x} {y})\">{}</g>", markup(&marks));
         let _ = write!(svg, "<g transform=\"translate({inset} 0)\">{words}</g>");
         height += words_height + BORDER;

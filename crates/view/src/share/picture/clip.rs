@@ -1,6 +1,7 @@
 //! The time range and speed of an animated SVG.
 
 use raftglass_embed::Speed;
+use raftglass_script::script::Concept;
 use raftglass_sim::{Micros, ReplayError};
 use raftglass_text::share::picture as text;
 
@@ -18,6 +19,9 @@ pub struct Clip {
     pub speed: Speed,
     /// The picture's title; `None` to generate one.
     pub title: Option<String>,
+    /// The concepts that the run's script leaves out. The ring is always drawn, so do not offer an animation of the
+    /// log view.
+    pub hidden: Vec<Concept>,
 }
 
 /// The reason why a clip cannot be rendered.
@@ -42,6 +46,12 @@ impl Refusal {
 }
 
 impl Clip {
+    /// Creates a clip with a generated title, which leaves nothing out.
+    #[must_use]
+    pub fn new(from: Micros, to: Micros, speed: Speed) -> Clip {
+        Clip { from, to, speed, title: None, hidden: Vec::new() }
+    }
+
     /// Returns the page's default speed, or the slowest one at which `length` plays within [`MAX_SECONDS`].
     #[must_use]
     pub fn speed_for(length: Micros) -> Speed {

@@ -5,8 +5,9 @@ use crate::common::shape::Shape;
 use crate::common::views::term_colour;
 use crate::stage::message_icons::arrow_transform;
 
-/// Renders a message around the origin. `degrees` is the direction of its receiver.
-pub fn markup(flight: &Flight, degrees: i32) -> String {
+/// Renders a message around the origin. `degrees` is the direction of its receiver. An entry shows its term if it has
+/// no command, or if the picture `hides_commands`.
+pub fn markup(flight: &Flight, degrees: i32, hides_commands: bool) -> String {
     let glyph = flight.glyph;
     let transform = Some(arrow_transform(degrees, flight.cargo.is_some()));
     let arrow = Shape::Path { class: "arrowhead".into(), d: glyph.arrow().into(), transform };
@@ -15,16 +16,24 @@ pub fn markup(flight: &Flight, degrees: i32) -> String {
         let mark = Shape::path("mark", glyph.mark());
         return format!("<g class=\"{}\">{arrow}{outline}{mark}</g>", glyph.class());
     };
-    let entry = |term, x: i32, y: i32| {
+    // As on the stage, an entry without its command is nearly square, and its arrow and count move closer.
+    let width = if hides_commands { 28 } else { 46 };
+    let entry = |term, offset: i32| {
+        let (colour, x, y) = (term_colour(term), offset - width / 2, -12 - offset);
         format!(
-            "<rect class=\"term-{}\" x=\"{x}\" y=\"{y}\" width=\"46\" height=\"24\" rx=\"4\"/>",
-            term_colour(term)
+            "<rect class=\"term-{colour}\" x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"24\" rx=\"4\"/>"
         )
     };
-    let first = cargo.first_term.map(|term| entry(term, -18, -17)).unwrap_or_default();
-    let last = entry(cargo.term, -23, -12);
-    let command = Shape::words("", 0, 4, cargo.command.clone());
-    let count = flight.weight.clone().map(|count| Shape::words("count", 30, -14, count).to_string());
-    let colour = term_colour(cargo.term);
-    format!("<g class=\"cargo term-{colour}\">{arrow}{first}{last}{command}</g>{}", count.unwrap_or_default())
+    let (first, last) =
+        (cargo.first_term.map(|term| entry(term, 5)).unwrap_or_default(), entry(cargo.term, 0));
+    let has_only_term = hides_commands || cargo.command.is_empty();
+    let command =
+        Shape::words("", 0, 4, if has_only_term { cargo.term.to_string() } else { cargo.command.clone() });
+    let scaled = |shape: Shape| {
+        if hides_commands { format!("<g transform=\"scale(.72)\">{shape}</g>") } else { shape.to_string() }
+    };
+    let count =
+        flight.weight.clone().map(|count| scaled(Shape::words("count", 30, -14, count))).unwrap_or_default();
+    let (colour, arrow) = (term_colour(cargo.term), scaled(arrow));
+    format!("<g class=\"cargo term-{colour}\">{arrow}{first}{last}{command}</g>{count}")
 }

@@ -1,9 +1,7 @@
 //! Chooses the title and the moment with which an embedded figure is printed.
 
-use super::{play, seek, still, still_of_scene, still_of_script};
+use super::{play, seek, still, still_of_script};
 use crate::common::views;
-use crate::learn::scene::Scene;
-use crate::stage::board::Plan;
 use raftglass_embed::{Options, PRACTICE, RULES, SCRIPT_END, ScriptSource};
 use raftglass_script::script::{Challenge, Script};
 use raftglass_sim::{Micros, Setup, World};
@@ -69,18 +67,13 @@ fn draw_script(source: &[u8], at: Option<Micros>, title: Option<&str>) -> Option
     }
     let script = Script::parse(&raftglass_input::decode(source).ok()?).ok()?;
     // A challenge ignores `at`, as in the web app. Its later lines are the solution.
-    let challenge = Challenge::with_optional_goals(&script);
-    let start = challenge.as_ref().map(Challenge::start);
+    let start = Challenge::with_optional_goals(&script).map(|challenge| challenge.start());
     let at = at.filter(|_| start.is_none());
     let world = play(start.as_ref().unwrap_or(&script), at, MAX_EVENTS).ok()?;
     let world = seek(world, at, MAX_EVENTS);
     let title = title.or(script.title());
-    let svg = world.map(|world| match &challenge {
-        Some(challenge) if challenge.is_playable() || !challenge.hidden.is_empty() => {
-            still_of_scene(&world, &Scene::of_challenge(challenge, 0), Plan::of(&script.lines)).svg
-        }
-        _ => still_of_script(&world, &script, at.is_none(), title.map(str::to_owned)).svg,
-    });
+    let has_ended = at.is_none() && start.is_none();
+    let svg = world.map(|world| still_of_script(&world, &script, has_ended, title.map(str::to_owned)).svg);
     Some(Printout { title: title.unwrap_or_default().to_owned(), svg })
 }
 

@@ -6,24 +6,27 @@ use super::svg::{self, HEADER_HEIGHT, LINE_HEIGHT, SIDE_MARGIN};
 use super::{Picture, attributes, board, message, scene_marks};
 use crate::common::server_names::Names;
 use crate::common::shape::{Shape, one_decimal};
+use crate::common::views::LogView;
 use crate::learn::scene::Scene;
+use crate::share::storyboard::steps::{self, StepError};
 use crate::stage::board::Plan;
 use crate::stage::geometry::Ring;
 use crate::stage::logs::cell::{self, Cell};
 use crate::stage::logs::command_label;
 use crate::stage::logs::indexes;
 use crate::stage::logs::window::{COLUMN, Window};
-use crate::stage::moving::{Cargo, WHOLE};
+use crate::stage::moving::WHOLE;
 use crate::stage::narration::Story;
 use crate::stage::outlines::arc;
 use crate::stage::reason::Reason;
 use crate::stage::server_shape::ServerShape;
 use crate::stage::service::{LostWrite, ServiceView};
 use raftglass_raft::{Index, ServerSet};
-use raftglass_script::script::{Concept, Detail, Script};
+use raftglass_script::script::{Challenge, Concept, Detail, Script};
 use raftglass_sim::{InFlight, World};
 use raftglass_text::share::picture as text;
 use std::fmt::Write as _;
+use std::ops::RangeInclusive;
 
 const STYLE: &str = include_str!("still.css");
 
@@ -32,9 +35,12 @@ const ROW_HEIGHT: i32 = 46;
 const CELL: Cell =
     Cell { column: 0.0, height: 39, letter: cell::LETTER, has_term: true, has_only_term: false };
 const MIN_LOGS_WIDTH: i32 = 220;
-const MAX_LOGS_WIDTH: i32 = 420;
+/// Width of the cells above which their commands are shortened, and that above which the logs are cropped.
+const ROOMY_LOGS_WIDTH: i32 = 420;
+const MAX_LOGS_WIDTH: i32 = 640;
 const MIN_COLUMN: i32 = 32;
-/// Number of characters to which a long command is shortened.
+/// Numbers of characters to which a long command is shortened, if the columns are crowded and if they are not.
+const MIN_LETTERS: usize = 6;
 const MAX_LETTERS: usize = 14;
 /// Maximum number of messages drawn, which bounds the file's size if the network is flooded.
 const MAX_MESSAGES: usize = 200;
@@ -77,8 +83,8 @@ pub fn still(world: &World, title: Option<String>) -> Picture {
     finish(&markup, "", title)
 }
 
-/// Renders a step of a lesson like [`still`], with the parts and highlights of `scene`. It has no sentence and
-/// no reason of its own, which could give away an answer. With a `plan`, it is the log view.
+/// Renders a step of a lesson, or a challenge, like [`still`], with the parts and highlights of `scene`. It has no
+/// sentence. With a `plan`, it is the log view.
 pub fn still_of_scene(world: &World, scene: &Scene, plan: Option<Plan>) -> Picture {
     let mut frame =
         Frame { service: ServiceView::of(world, scene.service.clone()), ..Frame::new(world, None) };
@@ -89,8 +95,7 @@ pub fn still_of_scene(world: &World, scene: &Scene, plan: Option<Plan>) -> Pictu
     if scene.service.hides_conclusions {
         frame.lost_writes.clear();
     }
-    let story = scene.details.contains(&Detail::Reason).then(|| Story::of_moment(world)).flatten();
-    let reason = story.and_then(|story| story.current_reason(world));
+    let reason = reason_in(scene, world);
     let Drawn { markup, style, description, width, height } = match plan {
         Some(plan) => board::draw(world, &frame, reason.as_ref(), scene, plan),
         None => Drawn::cluster(world, &frame, reason.as_ref(), scene),
@@ -102,15 +107,45 @@ pub fn still_of_scene(world: &World, scene: &Scene, plan: Option<Plan>) -> Pictu
     finish(&format!("{header}{markup}</svg>\n"), &style, title)
 }
 
-/// Renders a moment of a script's run like [`still`], but without the concepts that the script hides. If the run
-/// `has_ended`, the script's last `show` line applies.
+/// Returns the reason that the page draws in a scene.
+fn reason_in(scene: &Scene, world: &World) -> Option<Reason> {
+    if scene.is_playable {
+        return scene.reason.clone();
+    }
+    if !scene.is_lesson() {
+        return Story::of_moment(world)?.current_reason(world);
+    }
+    // A lesson chooses its marks, since they could give an answer away.
+    if scene.details.contains(&Detail::Reason) { Story::latest_reason(world) } else { None }
+}
+
+/// Renders a moment of a script's run with the script's picture. If the run `has_ended`, that is its last step. A
+/// challenge that has not ended highlights its first goal.
 #[must_use]
 pub fn still_of_script(world: &World, script: &Script, has_ended: bool, title: Option<String>) -> Picture {
-    if Concept::hidden_in(&script.lines).is_empty() {
-        return still(world, title);
-    }
-    let scene = if has_ended { Scene::at_end(script, world) } else { Scene::after(&script.lines, 0) };
+    let hides = !Concept::hidden_in(&script.lines).is_empty();
+    let scene = match Challenge::with_optional_goals(script) {
+        Some(challenge) => Scene::of_challenge(&challenge, if has_ended { challenge.goals.len() } else { 0 }),
+        None if has_ended && (hides || steps::count(script) > 0) => steps::last_scene(script, world),
+        None if hides => Scene::after(&script.lines, 0),
+        // No step describes this moment, so it gets the narration.
+        None => return still(world, title),
+    };
     still_of_scene(world, &Scene { title, ..scene }, Plan::of(&script.lines))
+}
+
+/// Renders the step with this `number`, starting at 1, as the script's storyboard does.
+///
+/// # Errors
+/// Returns the errors of [`steps::at`].
+pub fn still_of_step(
+    script: &Script,
+    number: usize,
+    title: Option<String>,
+    max_events: u64,
+) -> Result<Picture, StepError> {
+    let (world, scene) = steps::at(script, number, max_events)?;
+    Ok(still_of_scene(&world, &Scene { title, ..scene }, Plan::of(&script.lines)))
 }
 
 fn finish(markup: &str, own_style: &str, title: String) -> Picture {
@@ -197,19 +232,16 @@ pub(super) fn servers(ring: &Ring, frame: &Frame, highlighted: ServerSet) -> Str
 /// Renders the messages in flight. Those that `scene` shows are highlighted, unless they have a label.
 pub(super) fn messages(world: &World, ring: &Ring, scene: &Scene) -> String {
     let draw = |in_flight: &InFlight| {
-        let mut flight = Flight::new(in_flight, 0, world);
-        if scene.hides(Concept::Commands) {
-            flight.cargo.iter_mut().for_each(Cargo::hide_command);
-        }
-        message(ring, &flight, scene.messages.contains(&in_flight.id) && !ring.is_column())
+        let is_highlighted = scene.messages.contains(&in_flight.id) && !ring.is_column();
+        message(ring, &Flight::new(in_flight, 0, world), is_highlighted, scene.hides(Concept::Commands))
     };
     world.in_flight().take(MAX_MESSAGES).filter_map(draw).collect()
 }
 
-fn message(ring: &Ring, flight: &Flight, is_highlighted: bool) -> Option<String> {
+fn message(ring: &Ring, flight: &Flight, is_highlighted: bool, hides_commands: bool) -> Option<String> {
     let (progress, opacity) = *flight.steps.first()?;
     let (at, direction) = ring.message(flight.ends, flight.is_reply, progress)?;
-    let mut drawing = message::markup(flight, direction.to_degrees().round() as i32);
+    let mut drawing = message::markup(flight, direction.to_degrees().round() as i32, hides_commands);
     if is_highlighted {
         let radius = if flight.cargo.is_some() { 40 } else { 28 };
         drawing.insert_str(0, &Shape::circle("highlight", radius).to_string());
@@ -241,17 +273,7 @@ fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
         let first = focus.min(last.saturating_sub(count) + 1);
         first..=last.min(first + count - 1)
     };
-    let entries =
-        logs.iter().flat_map(|log| newest(MIN_COLUMN).filter_map(|index| log.log.get(Index(index))));
-    let index_width = 9 * last.to_string().len() as i32;
-    // As on the stage, a column is too narrow for "term 1" only if that shows more entries.
-    let roomy = (MAX_LOGS_WIDTH as u64 / last.max(1)).min(COLUMN as u64) as i32;
-    let column = entries
-        .filter(|_| !size.has_only_term)
-        .map(|entry| {
-            size.column_for(command_label::letters(&entry.payload).min(MAX_LETTERS), entry.term) as i32
-        })
-        .fold(MIN_COLUMN.max(index_width).max(roomy), i32::max);
+    let column = column_width(logs, newest(MIN_COLUMN), last, size);
     // nextIndex and the marks of a reason may be beyond the last entry.
     let spare = i32::from(scene.details.contains(&Detail::NextIndex) || reason.is_some());
     let columns = (newest(column).count() as i32 + spare).max((MIN_LOGS_WIDTH + column / 2) / column);
@@ -304,4 +326,22 @@ fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
     let legend = markup(&scene_marks::legend(scene, (0, height + 22)));
     height += if legend.is_empty() { 4 } else { 56 };
     Drawn { markup: svg + &legend, width: NAMES_WIDTH + width, height, ..Drawn::default() }
+}
+
+/// Returns the width of a column in logs that end at `last`, for the entries at `indexes`. As on the stage, long commands
+/// are shortened before any entry is cropped.
+fn column_width(logs: &[LogView], indexes: RangeInclusive<u64>, last: u64, size: Cell) -> i32 {
+    let share = (ROOMY_LOGS_WIDTH as u64 / last.max(1)) as i32;
+    // A column is too narrow for "term 1" only if that shows more entries.
+    let min_width = MIN_COLUMN.max(9 * last.to_string().len() as i32).max(share.min(COLUMN as i32));
+    if size.has_only_term {
+        return min_width;
+    }
+    let entries = logs.iter().flat_map(|log| indexes.clone().filter_map(|index| log.log.get(Index(index))));
+    let widths = entries.map(|entry| {
+        let letters = command_label::letters(&entry.payload);
+        let width = |max_letters| size.column_for(letters.min(max_letters), entry.term) as i32;
+        width(MAX_LETTERS).min(share).max(width(MIN_LETTERS))
+    });
+    widths.fold(min_width, i32::max)
 }

@@ -11,7 +11,7 @@ use crate::stage::logs::command_label;
 use crate::stage::logs::window::Window;
 use crate::stage::reason::Grid;
 use crate::stage::service::Drawing;
-use raftglass_raft::Index;
+use raftglass_raft::{Index, Payload};
 use raftglass_text::{self as text, Sentence};
 
 pub const STYLE: &str = include_str!("picture.css");
@@ -71,10 +71,13 @@ pub fn log_column<'a>(
     for (y, log) in rows {
         let Some(entry) = log.log.get(index) else { continue };
         let y = y + size.band();
-        let inside: String = cell::shapes_in_row(log, index, is_leftmost, size, keys, short_form)
-            .iter()
-            .map(Shape::to_string)
-            .collect();
+        let mut shapes = cell::shapes_in_row(log, index, is_leftmost, size, keys, short_form);
+        // A saved run has bare terms, but not the script that hides the commands.
+        if !size.has_only_term && matches!(&entry.payload, Payload::Command(command) if command.is_empty()) {
+            let (x, y) = ((size.column as i32 - cell::GAP) / 2, (size.height - size.band()) / 2 + 4);
+            shapes.push(Shape::words("alone", x, y, entry.term.to_string()));
+        }
+        let inside: String = shapes.iter().map(Shape::to_string).collect();
         show(&cell::class(log, index, entry), format!("<g transform=\"translate({x:.0} {y})\">{inside}</g>"));
     }
 }

@@ -3,7 +3,7 @@ use super::*;
 use raftglass_embed::Speed;
 use raftglass_script::script::{self, Script};
 use raftglass_sim::Micros;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A script that plays for ten seconds at the default speed: an election, commands, a crash, and another
 /// election.
@@ -21,7 +21,8 @@ wait until S4 commit 5";
 fn render(lines: &str, from: u64, to: u64) -> Picture {
     let script = Script::parse(lines).expect("a script");
     let end = script::run(&script).expect("the script runs");
-    let clip = Clip { from: Micros(from), to: Micros(to), speed: Speed::START, title: None };
+    let hidden = script::Concept::hidden_in(&script.lines);
+    let clip = Clip { hidden, ..Clip::new(Micros(from), Micros(to), Speed::START) };
     picture(World::new(script.setup()).expect("a world"), end.record(), &clip).expect("a picture")
 }
 
@@ -44,7 +45,7 @@ fn ten_second_clip_is_small_and_self_contained() {
 #[test]
 fn progress_rises_steadily_to_its_end() {
     let end = script::run(&Script::parse(BUSY_SCRIPT).expect("a script")).expect("the script runs");
-    let clip = Clip { from: Micros::ZERO, to: Micros(200_000), speed: Speed::START, title: None };
+    let clip = Clip::new(Micros::ZERO, Micros(200_000), Speed::START);
     let (start, mut shares) = (World::new(end.setup().clone()).expect("a world"), Vec::new());
     let mut pause = async |done: usize, total: usize| shares.push(1_000 * done / total);
     block_on(picture_in_pieces(start, end.record(), &clip, &mut pause)).expect("a picture");
@@ -61,7 +62,7 @@ fn commands_and_title_are_escaped() {
     let script = Script::parse("elect S1").expect("a script");
     let end = script::run(&script).expect("the script runs");
     let title = Some("</title><script>\u{1}&".to_owned());
-    let clip = Clip { from: Micros::ZERO, to: end.now(), speed: Speed::START, title };
+    let clip = Clip { title, ..Clip::new(Micros::ZERO, end.now(), Speed::START) };
     let begin = World::new(script.setup()).expect("a world");
     let picture = picture(begin, end.record(), &clip).expect("a picture");
     let document = roxmltree::Document::parse(&picture.svg).expect("it is XML");
@@ -95,9 +96,48 @@ fn still_frame_matches_its_sentence() {
     assert!(words("leader").contains(&"S2".to_owned()), "{:?}", words("leader"));
 }
 
+/// Returns the distinct texts inside the elements with a class.
+fn texts_in(svg: &str, class: &str) -> BTreeSet<String> {
+    let document = roxmltree::Document::parse(svg).expect("it is XML");
+    let texts = document.descendants().filter(|node| node.is_text());
+    let inside = texts.filter(|node| node.ancestors().any(|node| has_class(&node, class)));
+    inside.filter_map(|node| Some(node.text()?.to_owned())).collect()
+}
+
+const BARE_TERMS: &str = "raftglass servers=3 noop=off\ndisk S1 holds term 7 log 4 7\nelect S1\nwait 100ms";
+
+#[test]
+fn bare_terms_are_drawn_in_the_cells_and_on_the_messages() {
+    let svg = render(BARE_TERMS, 0, 120_000).svg;
+    assert_eq!(Vec::from_iter(texts_in(&svg, "entry")), ["4", "7"]);
+    assert_eq!(Vec::from_iter(texts_in(&svg, "cargo")), ["7"]);
+}
+
+#[test]
+fn bare_terms_are_drawn_without_their_script() {
+    let end = script::run(&Script::parse(BARE_TERMS).expect("a script")).expect("the script runs");
+    let (start, clip) = (World::new(end.setup().clone()), Clip::new(Micros::ZERO, end.now(), Speed::START));
+    let svg = picture(start.expect("a world"), end.record(), &clip).expect("a picture").svg;
+    assert_eq!(Vec::from_iter(texts_in(&svg, "entry")), ["4", "7", "term 4", "term 7"]);
+    assert_eq!(Vec::from_iter(texts_in(&svg, "cargo")), ["7"]);
+}
+
+#[test]
+fn an_animation_leaves_out_what_its_script_hides() {
+    let draw =
+        |hide: &str| render(&format!("{hide}\nelect S1\npropose S1 \"set x 5\"\nwait 40ms"), 0, 60_000).svg;
+    let whole = draw("");
+    for (concept, mark) in
+        [("logs", "On disk"), ("votes", ">vote<"), ("commands", ">x=5<"), ("citations", "§")]
+    {
+        assert!(whole.contains(mark) && !draw(&format!("hide {concept}")).contains(mark), "{concept}");
+    }
+    assert!(draw("hide timers terms").contains("<g class=\"without-timers without-terms\">"));
+}
+
 #[test]
 fn clip_length_is_validated() {
-    let clip = |from, to, speed| Clip { from: Micros(from), to: Micros(to), speed, title: None }.frames();
+    let clip = |from, to, speed| Clip::new(Micros(from), Micros(to), speed).frames();
     assert_eq!(clip(5, 5, Speed::START), Err(Refusal::Backwards));
     assert_eq!(clip(0, 700_000, Speed::START), Err(Refusal::TooLong(35)));
     assert_eq!(clip(0, u64::MAX, Speed::MIN).map(|frames| frames.len()).ok(), None);

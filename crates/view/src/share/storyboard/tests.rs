@@ -1,4 +1,8 @@
+use super::steps::StepError;
 use super::*;
+use crate::learn::scene::Scene;
+use crate::share::picture::{still_of_scene, still_of_step};
+use crate::stage::board::Plan;
 
 const LESSON: &str = "raftglass servers=3 noop=off election-timeout=60..60s heartbeat=60s
 elect S1
@@ -113,4 +117,60 @@ answer \"<i>\" when S1 has 2:\"<i>\"\nanswer \"<i>\" when S1 key \"<i>\" \"<i>\"
             assert!(["<script", "href", "src=", "url("].iter().all(|outside| !html.contains(outside)));
         }
     }
+}
+
+fn all_steps(script: &Script) -> Vec<steps::Step> {
+    block_on(steps::of(script, usize::MAX, &mut async |_, _| {})).expect("few steps")
+}
+
+fn draw_step(lines: &str, number: usize) -> Result<String, StepError> {
+    let script = Script::parse(lines).expect("a script");
+    still_of_step(&script, number, None, 10_000).map(|picture| picture.svg)
+}
+
+#[test]
+fn one_step_has_the_number_and_the_picture_that_it_has_among_all() {
+    let prompt_first = "elect S1\n! Crash S2.\ncrash S2\n> S2 is down.";
+    for (lines, count) in [(LESSON, 3), (prompt_first, 1)] {
+        let mut steps = all_steps(&Script::parse(lines).expect("a script"));
+        steps.retain(|step| !step.lines.is_empty());
+        assert_eq!(steps.len(), count);
+        for step in steps {
+            assert_eq!(draw_step(lines, step.number), Ok(step.svg));
+        }
+        for number in [0, count + 1, usize::MAX] {
+            assert_eq!(draw_step(lines, number), Err(StepError::NoSuchStep(count)));
+        }
+    }
+}
+
+#[test]
+fn a_figure_without_texts_has_its_end_as_its_only_step() {
+    let lines = "hide ring\ndisk S1 holds log 1 4\nshow S2\ncrash S3\nshow electable";
+    let script = Script::parse(lines).expect("a script");
+    let world = raftglass_script::script::run(&script).expect("the script runs");
+    let end = still_of_scene(&world, &Scene::at_end(&script, &world), Plan::of(&script.lines)).svg;
+    assert!(end.contains(">4 of 5<"), "{end}");
+    let steps: Vec<_> = all_steps(&script).into_iter().map(|step| (step.number, step.svg)).collect();
+    assert_eq!(steps, [(1, end.clone())]);
+    assert_eq!([1, 2].map(|number| draw_step(lines, number)), [Ok(end), Err(StepError::NoSuchStep(1))]);
+}
+
+#[test]
+fn a_challenge_and_a_lone_prompt_have_one_step() {
+    for lines in [CHALLENGE, "elect S1\n! Crash S1.\ncrash S1"] {
+        let svg = draw_step(lines, 1).expect("a picture");
+        assert!(render(lines, Form::Handout).contains(&svg), "{lines}");
+        assert_eq!(draw_step(lines, 2), Err(StepError::NoSuchStep(1)));
+    }
+}
+
+#[test]
+fn a_step_needs_only_the_lines_before_it() {
+    let lesson = |middle| format!("elect S1\n> One.\n{middle}\n> Two.");
+    let (failing, endless) = (lesson("expect S2 leader"), lesson("wait 1000000s"));
+    assert!(draw_step(&failing, 1).is_ok() && draw_step(&endless, 1).is_ok());
+    assert!(matches!(draw_step(&failing, 2), Err(StepError::Failed(failure)) if failure.line == 3));
+    assert_eq!(draw_step(&endless, 2), Err(StepError::TooManyEvents));
+    assert_eq!(draw_step("elect S1", 1), Err(StepError::NoSuchStep(0)));
 }
