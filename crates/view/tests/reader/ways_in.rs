@@ -13,7 +13,7 @@ use raftglass_trace::block_on;
 use raftglass_view::learn::message::TaskMsg;
 use raftglass_view::learn::scene::{Phase, Scene};
 use raftglass_view::learn::step::{StepContent, StepView};
-use raftglass_view::share::picture::{printout, still_of_scene};
+use raftglass_view::share::picture::{printout, still_of_scene, still_of_step};
 use raftglass_view::share::saved_page::PageContent;
 use raftglass_view::share::storyboard::steps;
 use raftglass_view::stage::board::Plan;
@@ -160,6 +160,8 @@ fn compare(text: &str) -> Result<(), String> {
         for step in steps.iter().filter(|step| !step.lines.is_empty() || step.prompt.is_none()) {
             let shown = walk.still(walk.first_screen_of(step.number), &script, None);
             check(step.svg == shown, format!("step {} of the storyboard differs", step.number))?;
+            let still = still_of_step(&script, step.number, None, u64::MAX).unwrap();
+            check(still.svg == shown, format!("the still of step {} differs", step.number))?;
         }
     }
     Ok(())
