@@ -120,11 +120,17 @@ impl Walk {
         still_of_scene(&self.worlds[index], &scene, Plan::of(&script.lines)).svg
     }
 
-    fn first_screen_of(&self, number: usize) -> usize {
-        let is_step = |screen: &Screen| {
-            screen.card.as_ref().and_then(|card| card.step).map(|step| step.0) == Some(number)
-        };
-        self.screens.iter().position(is_step).unwrap_or(self.screens.len() - 1)
+    /// Returns the index of a step's first screen. After a verdict, a note comes alone before it is joined by its prompt.
+    fn screen_of(&self, number: usize) -> usize {
+        let card =
+            |index: usize| self.screens.get(index).and_then(|screen| screen.card.clone()).unwrap_or_default();
+        let is_step = |index: &usize| card(*index).step.is_some_and(|step| step.0 == number);
+        let Some(first) = (0..self.screens.len()).find(is_step) else { return self.screens.len() - 1 };
+        let is_lone_note =
+            matches!(card(first).content, StepContent::Note(_)) && card(first).prompt.is_none();
+        let is_joined_next =
+            card(first + 1).prompt.is_some() && card(first + 1).content == card(first).content;
+        first + usize::from(is_lone_note && is_joined_next)
     }
 }
 
@@ -158,7 +164,7 @@ fn compare(text: &str) -> Result<(), String> {
         let steps = block_on(steps::of(&script, usize::MAX, &mut async |_, _| {})).unwrap();
         check(!steps.is_empty(), "the storyboard is empty".into())?;
         for step in steps.iter().filter(|step| !step.lines.is_empty() || step.prompt.is_none()) {
-            let shown = walk.still(walk.first_screen_of(step.number), &script, None);
+            let shown = walk.still(walk.screen_of(step.number), &script, None);
             check(step.svg == shown, format!("step {} of the storyboard differs", step.number))?;
             let still = still_of_step(&script, step.number, None, u64::MAX).unwrap();
             check(still.svg == shown, format!("the still of step {} differs", step.number))?;

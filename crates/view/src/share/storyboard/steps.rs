@@ -1,7 +1,7 @@
 //! Plays a lesson or figure, and stops at each of its steps.
 
 use super::MAX_STEPS;
-use crate::learn::scene::Scene;
+use crate::learn::scene::{Scene, prompt_is_next};
 use crate::share::picture::{play, still_of_scene};
 use crate::stage::board::Plan;
 use raftglass_script::script::{Challenge, Failure, Line, PlayerState, Script, ScriptPlayer};
@@ -117,7 +117,10 @@ fn scene_at(script: &Script, line: usize, world: &World) -> Scene {
         Some(Line::Question(_) | Line::Prompt(_)) => 1,
         _ => return Scene::at_end(script, world),
     };
-    Scene::at(&script.lines, line, &text(script, line..line + length), world)
+    // A note is shown together with the prompt that follows it, and with that prompt's `show` line.
+    let is_joined = matches!(rest[0], Line::Prose(_)) && prompt_is_next(rest, length);
+    let prompt = if is_joined { rest.iter().position(|line| matches!(line, Line::Prompt(_))) } else { None };
+    Scene::at(&script.lines, line + prompt.unwrap_or(0), &text(script, line..line + length), world)
 }
 
 /// A script that is played from one stop to the next, without a reader.
