@@ -6,7 +6,7 @@ use super::stage_tools::{StageTools, reload_with_link};
 use super::tools::{self, RunEvent, Slot, Status, Tools, downcast};
 use crate::page::common::browser::{self, task_runs::Browser};
 use crate::page::common::dom::url;
-use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
+use crate::page::common::message::{Dialog, LessonsMsg, Msg, Selection, StageMsg, ToolMsg};
 use crate::page::common::message::{exits, learn::TaskMsg};
 use crate::page::common::tool_response::Response;
 use crate::page::common::widgets::memoized_component::part;
@@ -100,7 +100,8 @@ impl Tools for LessonTools {
                 return Response::Handled;
             }
             RunEvent::Key(_) => self.notify_host(context),
-            RunEvent::Message(msg) => return self.handle_message(context, msg),
+            RunEvent::Message(ToolMsg::Stage(msg)) => return self.handle_stage_message(context, msg),
+            RunEvent::Message(ToolMsg::Lessons(msg)) => return self.handle_message(context, msg),
             RunEvent::Changed => {
                 self.refresh(context);
                 self.refresh_stage(context);
@@ -118,6 +119,7 @@ impl Tools for LessonTools {
             RunEvent::Reload if self.reload_at_position().is_some() => return Response::Handled,
             RunEvent::Reload => return reload_with_link(context, self.learning.script().as_ref()),
             RunEvent::AfterStep
+            | RunEvent::Message(ToolMsg::Panels(_))
             | RunEvent::Typed(_)
             | RunEvent::Escape
             | RunEvent::Applied
@@ -228,29 +230,36 @@ impl LessonTools {
         Response::handled_if(moved || scripted || in_challenge)
     }
 
-    pub fn handle_message(&mut self, context: &mut PanelContext, msg: &ToolMsg) -> Response {
+    /// Passes a message to the tools of the stage, taking account of a running script.
+    pub fn handle_stage_message(&mut self, context: &mut PanelContext, msg: &StageMsg) -> Response {
         self.notify_host(context);
-        if matches!(msg, ToolMsg::Task(_)) {
+        if let StageMsg::Presenter(msg) = msg {
+            self.handle_presenter_message(context, *msg);
+            return Response::Changed;
+        }
+        let response = self.stage.handle_message(context, msg);
+        let is_on_stage = self.learning.scene().is_some() && !*context.run.panels_open;
+        if matches!(msg, StageMsg::Invariants(_)) && self.learning.running_player().is_some() && !is_on_stage
+        {
+            context.run.on.emit(Msg::RaisePanel(Panel::Script));
+        }
+        response
+    }
+
+    fn handle_message(&mut self, context: &mut PanelContext, msg: &LessonsMsg) -> Response {
+        self.notify_host(context);
+        if matches!(msg, LessonsMsg::Task(_)) {
             playable::remember_focus();
         }
         match msg {
-            ToolMsg::Invariants(_) => {
-                self.stage.handle_message(context, msg);
-                let is_on_stage = self.learning.scene().is_some() && !*context.run.panels_open;
-                if self.learning.running_player().is_some() && !is_on_stage {
-                    context.run.on.emit(Msg::RaisePanel(Panel::Script));
-                }
-            }
-            ToolMsg::Host(msg) => <dyn Hosted>::handle_host_message(self, context, *msg),
-            ToolMsg::Learn(msg) => self.learn_dialog.handle_message(context.run, msg),
-            ToolMsg::Task(TaskMsg::StartAgain) => self.start_again(context.run.on),
-            ToolMsg::Task(msg) => {
+            LessonsMsg::Host(msg) => <dyn Hosted>::handle_host_message(self, context, *msg),
+            LessonsMsg::Learn(msg) => self.learn_dialog.handle_message(context.run, msg),
+            LessonsMsg::Task(TaskMsg::StartAgain) => self.start_again(context.run.on),
+            LessonsMsg::Task(msg) => {
                 with_task_run(context.run, context.timeline, |run| self.learning.handle_message(run, msg));
                 self.card.handle_message(context.run, msg);
                 context.safety.after_change(context.run);
             }
-            ToolMsg::Presenter(msg) => self.handle_presenter_message(context, *msg),
-            _ => return self.stage.handle_message(context, msg),
         }
         Response::Changed
     }

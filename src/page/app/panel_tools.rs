@@ -3,12 +3,10 @@
 use super::lesson_tools::LessonTools;
 use super::tools::{RunEvent, Slot, Status, Tools, downcast};
 use crate::page::common::message::imports::ImportMsg;
-use crate::page::common::message::learn::{LearnMsg, PrintMsg};
+use crate::page::common::message::learn::ExamMsg;
 use crate::page::common::message::panels::DiagramMsg;
-use crate::page::common::message::tools::GradesMsg;
-use crate::page::common::message::tools::ShareMsg;
-use crate::page::common::message::tools::SvgExportMsg;
-use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
+use crate::page::common::message::tools::{GradesMsg, ShareMsg, SvgExportMsg};
+use crate::page::common::message::{Dialog, Msg, PanelsMsg, Selection, StageMsg, ToolMsg};
 use crate::page::common::run_state::RunState;
 use crate::page::common::tool_response::Response;
 use crate::page::common::widgets::download::DownloadFallback;
@@ -85,10 +83,10 @@ impl Tools for PanelTools {
                 let Some(seek) = self.panels.events.handle_key(context.run, command, context.timeline) else {
                     return Response::Proceed;
                 };
-                self.handle_message(context, &ToolMsg::Timeline(seek));
+                self.lessons.handle_stage_message(context, &StageMsg::Timeline(seek));
                 return Response::Handled;
             }
-            RunEvent::Message(msg) => return self.handle_message(context, msg),
+            RunEvent::Message(ToolMsg::Panels(msg)) => return self.handle_message(context, msg),
             RunEvent::Changed => {
                 self.refresh(context);
                 return Response::Proceed;
@@ -146,47 +144,44 @@ impl Tools for PanelTools {
 }
 
 impl PanelTools {
-    fn handle_message(&mut self, context: &mut PanelContext, msg: &ToolMsg) -> Response {
-        if let ToolMsg::Diagram(DiagramMsg::Hover(point)) = msg {
+    fn handle_message(&mut self, context: &mut PanelContext, msg: &PanelsMsg) -> Response {
+        if let PanelsMsg::Diagram(DiagramMsg::Hover(point)) = msg {
             self.panels.diagram.point(context.run, context.timeline, *point);
             return Response::Proceed;
         }
         self.lessons.notify_host(context);
         match msg {
-            ToolMsg::Diagram(msg) => self.panels.diagram.handle_message(context, msg),
-            ToolMsg::Events(msg) => self.panels.events.handle_message(context, msg),
-            ToolMsg::Network(msg) => self.lessons.stage.network.handle_message(context, msg),
-            ToolMsg::Rules(msg) => {
+            PanelsMsg::Diagram(msg) => self.panels.diagram.handle_message(context, msg),
+            PanelsMsg::Events(msg) => self.panels.events.handle_message(context, msg),
+            PanelsMsg::Network(msg) => self.lessons.stage.network.handle_message(context, msg),
+            PanelsMsg::Rules(msg) => {
                 self.panels.rules.react(context, msg);
                 self.watch_counterexample(context.run);
             }
-            ToolMsg::Script(msg) => self.panels.script.handle_message(context, msg),
+            PanelsMsg::Script(msg) => self.panels.script.handle_message(context, msg),
             // Save the run up to its head, whichever moment is shown.
-            ToolMsg::Share(msg @ ShareMsg::RunSlot(_)) => {
+            PanelsMsg::Share(msg @ ShareMsg::RunSlot(_)) => {
                 context.timeline.at_head(context.run, |run| self.share.handle_message(run, msg));
             }
-            ToolMsg::Share(msg) => self.share.handle_message(context.run, msg),
-            ToolMsg::Learn(LearnMsg::Print(PrintMsg::Save)) => {
-                self.lessons.learn_dialog.printable_exam.start(context.run.on);
+            PanelsMsg::Share(msg) => self.share.handle_message(context.run, msg),
+            PanelsMsg::Exam(ExamMsg::Save) => self.lessons.learn_dialog.printable_exam.start(context.run.on),
+            PanelsMsg::Exam(ExamMsg::Continue) => {
+                self.lessons.learn_dialog.printable_exam.run_slice(context.run.on)
             }
-            ToolMsg::Learn(LearnMsg::Print(PrintMsg::Continue)) => {
-                self.lessons.learn_dialog.printable_exam.run_slice(context.run.on);
-            }
-            ToolMsg::File(msg) => self.files.set_file(msg),
-            ToolMsg::Picture(SvgExportMsg::SaveStill) => {
+            PanelsMsg::File(msg) => self.files.set_file(msg),
+            PanelsMsg::Picture(SvgExportMsg::SaveStill) => {
                 picture::save_still(context.run, self.lessons.learning.scene(), self.lessons.board.plan());
             }
-            ToolMsg::Picture(msg) => self.picture.handle_message(context.run, context.timeline, msg),
-            ToolMsg::Storyboard(msg) => {
+            PanelsMsg::Picture(msg) => self.picture.handle_message(context.run, context.timeline, msg),
+            PanelsMsg::Storyboard(msg) => {
                 self.storyboard.iter_mut().for_each(|dialog| dialog.handle_message(msg, context.run.on));
             }
-            ToolMsg::Grades(msg) => self.handle_grades_message(msg, context.run.on),
-            ToolMsg::Embedding(msg) => self.embedding.handle_message(msg),
-            ToolMsg::Palette(msg) => {
+            PanelsMsg::Grades(msg) => self.handle_grades_message(msg, context.run.on),
+            PanelsMsg::Embedding(msg) => self.embedding.handle_message(msg),
+            PanelsMsg::Palette(msg) => {
                 self.palette.handle_message(context.run, context.timeline, msg);
                 context.safety.after_change(context.run);
             }
-            _ => return self.lessons.handle_message(context, msg),
         }
         Response::Changed
     }
@@ -206,7 +201,7 @@ impl PanelTools {
             (GradesMsg::Save, Some(dialog)) => dialog.save(on),
             (GradesMsg::ToggleColumn(column), Some(dialog)) => dialog.toggle_column(*column, on),
             (GradesMsg::ToggleCurrentKey, Some(dialog)) => dialog.toggle_current_key(on),
-            (_, Some(dialog)) => dialog.grade_slice(on),
+            (GradesMsg::Open(_) | GradesMsg::Continue, Some(dialog)) => dialog.grade_slice(on),
             (_, None) => {}
         }
     }

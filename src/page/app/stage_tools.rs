@@ -5,7 +5,7 @@ use crate::page::common::browser;
 use crate::page::common::dom::double_click;
 use crate::page::common::message::panels::InvariantsMsg;
 use crate::page::common::message::tools::PresenterMsg;
-use crate::page::common::message::{Msg, Selection, ToolMsg};
+use crate::page::common::message::{Msg, Selection, StageMsg, ToolMsg};
 use crate::page::common::tool_response::Response;
 use crate::page::embedding::presenter::Presenter;
 use crate::page::learn::introduction;
@@ -96,7 +96,7 @@ impl Tools for StageTools {
             RunEvent::Escape => {
                 return Response::handled_if(self.network.cancel_drawing() || self.presenter.leave());
             }
-            RunEvent::Message(msg) => return self.handle_message(context, msg),
+            RunEvent::Message(ToolMsg::Stage(msg)) => return self.handle_message(context, msg),
             RunEvent::Changed => self.refresh(context, None, false),
             RunEvent::Applied => self.service.refresh_values(run.session.world()),
             RunEvent::Narrated(sentence) => {
@@ -176,18 +176,17 @@ impl StageTools {
         }
     }
 
-    pub fn handle_message(&mut self, context: &mut PanelContext, msg: &ToolMsg) -> Response {
+    pub fn handle_message(&mut self, context: &mut PanelContext, msg: &StageMsg) -> Response {
         let PanelContext { run, timeline, safety } = context;
         match msg {
-            ToolMsg::Invariants(InvariantsMsg::Continue) => {
+            StageMsg::Invariants(InvariantsMsg::Continue) => {
                 safety.before_advance(run);
                 run.playback.playing = true;
             }
-            ToolMsg::Timeline(msg) => timeline.handle_message(run, msg),
-            ToolMsg::Gesture(gesture) => self.network.handle_gesture(run, gesture),
-            ToolMsg::Presenter(msg) => self.presenter.handle_message(run, timeline, false, *msg),
-            ToolMsg::Menu(msg) => self.menus.handle_message(run, msg),
-            _ => return Response::Proceed,
+            StageMsg::Timeline(msg) => timeline.handle_message(run, msg),
+            StageMsg::Gesture(gesture) => self.network.handle_gesture(run, gesture),
+            StageMsg::Presenter(msg) => self.presenter.handle_message(run, timeline, false, *msg),
+            StageMsg::Menu(msg) => self.menus.handle_message(run, msg),
         }
         Response::Changed
     }

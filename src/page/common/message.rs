@@ -22,7 +22,7 @@ use std::rc::Rc;
 use yew::AttrValue;
 
 use imports::{ImportMsg, TraceMsg};
-use learn::{LearnMsg, TaskMsg};
+use learn::{ExamMsg, LearnMsg, TaskMsg};
 use notice::Notice;
 use open_request::{OpenRequest, Ticket, UrlChange};
 use panels::{DiagramMsg, EventsMsg, InvariantsMsg, NetworkMsg, RulesMsg, ScriptMsg};
@@ -143,44 +143,56 @@ pub enum Msg {
     StageSize(f64, f64),
 }
 
-/// Defines [`ToolMsg`], the enum of the messages for panels and tools, and converts each of them into a
-/// [`Msg`].
+/// Defines [`ToolMsg`] and an enum of messages for each level of tools, and converts each message into a [`Msg`].
 macro_rules! tool_messages {
-    ($($tool:ident($message:ty),)+) => {
+    ($($level:ident($name:ident) { $($tool:ident($message:ty),)+ })+) => {
+        /// A message for a panel or a tool, by the level of tools that handles it. It waits until that level is loaded.
         #[derive(Debug)]
         pub enum ToolMsg {
+            $($level($name),)+
+        }
+
+        $(#[derive(Debug)]
+        pub enum $name {
             $($tool($message),)+
         }
 
         $(impl From<$message> for Msg {
             fn from(msg: $message) -> Msg {
-                Msg::Tool(Rc::new(ToolMsg::$tool(msg)))
+                Msg::Tool(Rc::new(ToolMsg::$level($name::$tool(msg))))
             }
-        })+
+        })+)+
     };
 }
 
 tool_messages! {
-    Diagram(DiagramMsg),
-    Events(EventsMsg),
-    Invariants(InvariantsMsg),
-    Network(NetworkMsg),
-    Rules(RulesMsg),
-    Script(ScriptMsg),
-    Timeline(TimelineMsg),
-    Gesture(Gesture),
-    Learn(LearnMsg),
-    Task(TaskMsg),
-    Embedding(EmbedMsg),
-    File(FileMsg),
-    Grades(GradesMsg),
-    Host(HostMsg),
-    Menu(MenuMsg),
-    Palette(PaletteMsg),
-    Picture(SvgExportMsg),
-    Presenter(PresenterMsg),
-    Share(ShareMsg),
-    Storyboard(StoryboardMsg),
+    Stage(StageMsg) {
+        Gesture(Gesture),
+        Invariants(InvariantsMsg),
+        Menu(MenuMsg),
+        Presenter(PresenterMsg),
+        Timeline(TimelineMsg),
+    }
+    Lessons(LessonsMsg) {
+        Host(HostMsg),
+        Learn(LearnMsg),
+        Task(TaskMsg),
+    }
+    Panels(PanelsMsg) {
+        Diagram(DiagramMsg),
+        Embedding(EmbedMsg),
+        Events(EventsMsg),
+        Exam(ExamMsg),
+        File(FileMsg),
+        Grades(GradesMsg),
+        Network(NetworkMsg),
+        Palette(PaletteMsg),
+        Picture(SvgExportMsg),
+        Rules(RulesMsg),
+        Script(ScriptMsg),
+        Share(ShareMsg),
+        Storyboard(StoryboardMsg),
+    }
 }
 
 impl From<&Offer> for Msg {

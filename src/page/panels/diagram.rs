@@ -51,7 +51,8 @@ pub struct DiagramPanel {
 impl DiagramPanel {
     pub fn handle_message(&mut self, context: &mut PanelContext, msg: &DiagramMsg) {
         let PanelContext { run, timeline, .. } = context;
-        let now = run.session.now();
+        let (now, end) = (run.session.now(), timeline.past_access().head(run.session).now());
+        let (width, follows) = (self.size.0, self.view.as_ref().is_some_and(|view| view.follows));
         match *msg {
             DiagramMsg::Resize(width, height) => {
                 self.size = (width, height);
@@ -68,11 +69,38 @@ impl DiagramPanel {
             DiagramMsg::Focus(false) => (self.focused, self.selected_item) = (false, None),
             DiagramMsg::SaveSvg => self.save_svg(run, timeline),
             DiagramMsg::SavePng => self.save_png(run, timeline),
-            _ => {
-                let Some(view) = &mut self.view else { return };
-                move_viewport(view, msg, now, timeline.past_access().head(run.session).now(), self.size.0);
-            }
+            DiagramMsg::Zoom { percent, x } => self.edit_view(|view| {
+                let middle = if view.window.shows(now) { now } else { view.window.at(0.5, 1.0) };
+                view.zoom(percent, x.map_or(middle, |x| view.window.at(x, width)), end);
+                // The viewport stops following the current time once that is out of view.
+                view.follows &= view.window.shows(now);
+            }),
+            DiagramMsg::Drag(pixels) => self.edit_view(|view| {
+                view.pan((pixels / width.max(1.0) * view.length().0 as f64) as i64, end);
+                view.follows &= view.window.shows(now);
+            }),
+            DiagramMsg::Pan(percent) => self.edit_view(|view| {
+                view.pan(view.length().0 as i64 / 100 * percent, end);
+                view.follows &= view.window.shows(now);
+            }),
+            DiagramMsg::Fit => self.edit_view(|view| view.fit(end)),
+            DiagramMsg::GoToStart => self.edit_view(|view| {
+                view.pan(i64::MIN / 2, end);
+                view.follows = false;
+            }),
+            DiagramMsg::ToggleFollow if follows => self.edit_view(|view| view.follows = false),
+            DiagramMsg::ToggleFollow | DiagramMsg::GoToPresent => self.edit_view(|view| {
+                view.follows = true;
+                view.show(now);
+                view.follow(now);
+            }),
+            DiagramMsg::ToggleHeartbeats => self.edit_view(|view| view.folds = !view.folds),
         }
+    }
+
+    /// Changes the viewport, which exists once the drawing has a size.
+    fn edit_view(&mut self, edit: impl FnOnce(&mut Viewport)) {
+        self.view.as_mut().map(edit);
     }
 
     /// Updates the pointer position, in CSS pixels within the drawing (`None` if the pointer has left).
@@ -212,37 +240,4 @@ fn chart_or_overview<'a>(
     let head = timeline.past_access().head(run.session);
     let (servers, now) = (head.members().len(), head.now());
     Some(DiagramView::Far(Overview { track: timeline.track()?, servers, now }))
-}
-
-/// Zooms or pans the viewport as `msg` asks. `end` is the run's latest virtual time, and `width` the
-/// drawing's width in CSS pixels. The viewport stops following the current time once that is out of view.
-fn move_viewport(view: &mut Viewport, msg: &DiagramMsg, now: Micros, end: Micros, width: f64) {
-    match msg {
-        DiagramMsg::Zoom { percent, x } => {
-            let middle = if view.window.shows(now) { now } else { view.window.at(0.5, 1.0) };
-            view.zoom(*percent, x.map_or(middle, |x| view.window.at(x, width)), end);
-            view.follows &= view.window.shows(now);
-        }
-        DiagramMsg::Drag(pixels) => {
-            view.pan((pixels / width.max(1.0) * view.length().0 as f64) as i64, end);
-            view.follows &= view.window.shows(now);
-        }
-        DiagramMsg::Pan(percent) => {
-            view.pan(view.length().0 as i64 / 100 * percent, end);
-            view.follows &= view.window.shows(now);
-        }
-        DiagramMsg::Fit => view.fit(end),
-        DiagramMsg::GoToStart => {
-            view.pan(i64::MIN / 2, end);
-            view.follows = false;
-        }
-        DiagramMsg::ToggleFollow if view.follows => view.follows = false,
-        DiagramMsg::ToggleFollow | DiagramMsg::GoToPresent => {
-            view.follows = true;
-            view.show(now);
-            view.follow(now);
-        }
-        DiagramMsg::ToggleHeartbeats => view.folds = !view.folds,
-        _ => {}
-    }
 }

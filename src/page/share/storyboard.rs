@@ -105,7 +105,7 @@ impl StoryboardDialog {
                 let content = Content::Text(storyboard.document().into(), "text/html");
                 download::save(File { name, content }, on);
             }
-            _ => {}
+            (StoryboardMsg::Loaded | StoryboardMsg::Print | StoryboardMsg::Save, ..) => {}
         }
     }
 

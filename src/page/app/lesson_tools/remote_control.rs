@@ -1,7 +1,7 @@
 //! Routes the keys of a remote control: to the lesson, to presenter mode, or back to the slides.
 
 use super::LessonTools;
-use crate::page::common::message::ToolMsg;
+use crate::page::common::message::LessonsMsg;
 use crate::page::common::message::tools::PresenterMsg;
 use crate::page::panels::panel::PanelContext;
 use raftglass_view::embedding::presenter_keys::{Press, press};
@@ -13,7 +13,7 @@ impl LessonTools {
                 if self.learning.has_steps() && !self.stage.presenter.is_blank() =>
             {
                 if let Some(step) = self.learning.step_message(press) {
-                    self.handle_message(context, &ToolMsg::Task(step));
+                    self.handle_message(context, &LessonsMsg::Task(step));
                 }
             }
             _ => {
@@ -31,7 +31,7 @@ impl LessonTools {
             false => *press == Press::Next && self.stage.presenter.may_have_events(context.run),
         };
         if let Some(msg) = press(key).and_then(|press| self.card.question_message(press)) {
-            self.handle_message(context, &ToolMsg::Task(msg));
+            self.handle_message(context, &LessonsMsg::Task(msg));
         } else if let Some(press) = press(key).filter(has_step) {
             self.handle_presenter_message(context, PresenterMsg::Press(press));
         } else if let Some(channel) = self.host.channel() {

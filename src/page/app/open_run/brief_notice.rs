@@ -3,7 +3,7 @@
 use super::OpenRun;
 use crate::page::app::tools::Slot;
 use crate::page::common::message::learn::TaskMsg;
-use crate::page::common::message::{Msg, ToolMsg};
+use crate::page::common::message::{LessonsMsg, Msg, ToolMsg};
 use crate::page::stage::last_command::LastCommand;
 use yew::{AttrValue, Html, html};
 
@@ -20,7 +20,12 @@ impl OpenRun {
     pub(super) fn age_notices(&mut self, msg: &Msg) {
         let is_input = match msg {
             Msg::Tool(msg) => {
-                matches!(**msg, ToolMsg::Task(TaskMsg::Continue | TaskMsg::Back | TaskMsg::ReturnToScript))
+                matches!(
+                    **msg,
+                    ToolMsg::Lessons(LessonsMsg::Task(
+                        TaskMsg::Continue | TaskMsg::Back | TaskMsg::ReturnToScript
+                    ))
+                )
             }
             _ => matches!(
                 msg,

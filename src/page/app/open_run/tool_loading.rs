@@ -4,8 +4,8 @@ use super::OpenRun;
 use crate::page::app::lazy::{self, Level, Loaded};
 use crate::page::common::browser::PageSession;
 use crate::page::common::browser::task_runs::Browser;
-use crate::page::common::message::learn::{LearnMsg, PrintMsg};
-use crate::page::common::message::{Msg, ToolMsg};
+use crate::page::common::message::learn::LearnMsg;
+use crate::page::common::message::{LessonsMsg, Msg, StageMsg, ToolMsg};
 use raftglass_node::kv;
 use raftglass_script::script;
 use raftglass_sim::Setup;
@@ -46,14 +46,14 @@ impl OpenRun {
         match msg {
             Msg::Tool(msg) => match **msg {
                 // The host page's calls have their own queue, and a drag is over when the tools arrive.
-                ToolMsg::Host(_) | ToolMsg::Gesture(_) => Level::Nothing,
-                ToolMsg::Timeline(_) | ToolMsg::Invariants(_) | ToolMsg::Menu(_) | ToolMsg::Presenter(_) => {
-                    Level::Stage
+                ToolMsg::Lessons(LessonsMsg::Host(_)) | ToolMsg::Stage(StageMsg::Gesture(_)) => {
+                    Level::Nothing
                 }
-                ToolMsg::Learn(LearnMsg::Print(PrintMsg::Save)) => Level::Panels,
-                ToolMsg::Learn(LearnMsg::Practise(_)) => Level::Panels,
-                ToolMsg::Learn(_) | ToolMsg::Task(_) => Level::Lessons,
-                _ => Level::Panels,
+                // The lessons handle it, but the question that it opens needs the panels' code and styles.
+                ToolMsg::Lessons(LessonsMsg::Learn(LearnMsg::Practise(_))) => Level::Panels,
+                ToolMsg::Stage(_) => Level::Stage,
+                ToolMsg::Lessons(_) => Level::Lessons,
+                ToolMsg::Panels(_) => Level::Panels,
             },
             Msg::Key(Command::Present | Command::TimeOut | Command::CrashOrRestart | Command::Reload)
             | Msg::Key(Command::Drop | Command::Hold | Command::Duplicate) => Level::Stage,

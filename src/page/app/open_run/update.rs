@@ -3,7 +3,7 @@
 use super::{BriefNotice, OpenRun, ShownReason};
 use crate::page::app::tools::{self, RunEvent};
 use crate::page::common::message::learn::TaskMsg;
-use crate::page::common::message::{Msg, Selection, ToolMsg};
+use crate::page::common::message::{LessonsMsg, Msg, Selection, ToolMsg};
 use crate::page::common::tool_response::Response;
 use crate::page::stage::action_bar::focus_command;
 use crate::page::stage::last_command::refusal_message;
@@ -82,7 +82,18 @@ impl OpenRun {
             Msg::SetLayout(layout) => self.set_panels(layout, true),
             Msg::Tool(msg) => return self.forward_to_tools(&msg),
             Msg::Key(command) | Msg::Command(command) => self.handle_key(command),
-            _ => return false,
+            // `App::handle_message` handles these.
+            Msg::Open(_) | Msg::Url(_) | Msg::Progress(..) | Msg::StopOpening | Msg::LoadViews => {
+                return false;
+            }
+            Msg::Import(_) | Msg::Trace(_) | Msg::Dialog(_) | Msg::DialogClosed | Msg::WriteRaft(_) => {
+                return false;
+            }
+            Msg::Language(_) | Msg::Theme(_) | Msg::FollowHost(..) | Msg::EnableShortcuts(_) => return false,
+            Msg::DeleteRuns(_) | Msg::RunsDeleted(_) | Msg::SavedRuns(_) | Msg::SavingResumed => {
+                return false;
+            }
+            Msg::Outdated | Msg::Reload | Msg::Notice(_) | Msg::DismissNotice(_) => return false,
         }
         self.close_message_card(self.world().record().actions().len() != actions);
         self.session.flush();
@@ -118,7 +129,9 @@ impl OpenRun {
         // After a button of its card, a task decides whether the run plays.
         self.resumes_after_card &= !matches!(
             msg,
-            ToolMsg::Task(TaskMsg::Continue | TaskMsg::Back | TaskMsg::ReturnToScript | TaskMsg::Choose(_))
+            ToolMsg::Lessons(LessonsMsg::Task(
+                TaskMsg::Continue | TaskMsg::Back | TaskMsg::ReturnToScript | TaskMsg::Choose(_)
+            ))
         );
         if changed {
             self.session.flush();

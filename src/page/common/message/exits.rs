@@ -6,7 +6,7 @@ use super::learn::TaskMsg;
 use super::open_request::OpenRequest;
 use super::panels::{QuestionMsg, RulesMsg, ScriptMsg};
 use super::tools::ShareMsg;
-use super::{Dialog, Msg, ToolMsg};
+use super::{Dialog, LessonsMsg, Msg, PanelsMsg, ToolMsg};
 use crate::page::common::dom::url::{options, saved_task, shows_exits};
 use raftglass_embed::{RULES, ScriptSource};
 use raftglass_view::common::keys::Command;
@@ -64,18 +64,24 @@ pub fn is_disabled(msg: &Msg) -> bool {
         Msg::Import(msg) => {
             !matches!(**msg, ImportMsg::HashChange | ImportMsg::Notice(_)) && !accepts_files()
         }
-        Msg::Tool(msg) => match **msg {
-            ToolMsg::Share(ShareMsg::Download) => !shows_exits(),
-            // Watching a run is a part of *Write the rules*, but leaves any other task.
-            ToolMsg::Rules(RulesMsg::Watch | RulesMsg::Question(QuestionMsg::Watch(_))) => {
-                !(can_leave() || shows_exits() && has_rules())
+        Msg::Tool(msg) => match &**msg {
+            ToolMsg::Stage(_) => false,
+            ToolMsg::Lessons(msg) => {
+                matches!(msg, LessonsMsg::Learn(_) | LessonsMsg::Task(TaskMsg::Close | TaskMsg::Stop))
+                    && !can_leave()
             }
-            ToolMsg::Learn(_)
-            | ToolMsg::Task(TaskMsg::Close | TaskMsg::Stop)
-            | ToolMsg::Script(ScriptMsg::Edit | ScriptMsg::EditRecord | ScriptMsg::Run { .. }) => {
-                !can_leave()
-            }
-            _ => false,
+            ToolMsg::Panels(msg) => match msg {
+                PanelsMsg::Share(ShareMsg::Download) => !shows_exits(),
+                // Watching a run is a part of *Write the rules*, but leaves any other task.
+                PanelsMsg::Rules(RulesMsg::Watch | RulesMsg::Question(QuestionMsg::Watch(_))) => {
+                    !(can_leave() || shows_exits() && has_rules())
+                }
+                PanelsMsg::Exam(_)
+                | PanelsMsg::Script(ScriptMsg::Edit | ScriptMsg::EditRecord | ScriptMsg::Run { .. }) => {
+                    !can_leave()
+                }
+                _ => false,
+            },
         },
         _ => false,
     }

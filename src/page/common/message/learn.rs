@@ -51,9 +51,14 @@ pub enum PrintMsg {
     Questions(usize),
     /// Sets the number of versions.
     Versions(usize),
+    Cancel,
+}
+
+/// A message for the generator of printable exams. Lessons load neither the questions nor the zip writer.
+#[derive(Debug)]
+pub enum ExamMsg {
     /// Begins to generate a new exam, which is then downloaded with its answer key.
     Save,
     /// Generates the next questions.
     Continue,
-    Cancel,
 }

@@ -5,7 +5,7 @@ use crate::page::common::dom::generated_file::{Content, File};
 use crate::page::common::dom::query::{find, scroll_to};
 use crate::page::common::job::{Job, Progress};
 use crate::page::common::message::Msg;
-use crate::page::common::message::learn::{LearnMsg, PrintMsg};
+use crate::page::common::message::learn::{ExamMsg, LearnMsg, PrintMsg};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::download;
 use crate::page::common::widgets::memoized_component::on_event;
@@ -42,7 +42,6 @@ impl PrintableExam {
             PrintMsg::Questions(questions) => self.exam.questions = questions.clamp(1, Exam::MAX_QUESTIONS),
             PrintMsg::Versions(versions) => self.exam.versions = versions.clamp(1, Exam::MAX_VERSIONS),
             PrintMsg::Cancel => {}
-            PrintMsg::Save | PrintMsg::Continue => return,
         }
         self.repeats = false;
         self.cancel();
@@ -52,8 +51,7 @@ impl PrintableExam {
         self.job = None;
     }
 
-    /// Begins to generate a new exam. Call this and [`run_slice`](PrintableExam::run_slice) only from the panels'
-    /// chunk: lessons need neither the questions nor the zip writer.
+    /// Begins to generate a new exam.
     pub fn start(&mut self, on: &Callback<Msg>) {
         let Some(random) = browser::random::seed() else { return report_failure(on) };
         let exam = Exam { seed: Seed::newest(random), ..self.exam.clone() };
@@ -73,7 +71,7 @@ impl PrintableExam {
     pub fn run_slice(&mut self, on: &Callback<Msg>) {
         let Some(job) = &mut self.job else { return };
         let Some(exam) = job.run_slice() else {
-            return emit_deferred(on, LearnMsg::Print(PrintMsg::Continue));
+            return emit_deferred(on, ExamMsg::Continue);
         };
         self.job = None;
         self.repeats = exam.repeats_questions();
@@ -96,7 +94,7 @@ impl PrintableExam {
         };
         // One button serves both, so that it keeps the focus.
         let button = match self.job {
-            None => Button::new(text::SAVE_SHEET, LearnMsg::Print(PrintMsg::Save).into()),
+            None => Button::new(text::SAVE_SHEET, ExamMsg::Save.into()),
             Some(_) => Button::new(raftglass_text::CANCEL, LearnMsg::Print(PrintMsg::Cancel).into()),
         };
         html! {

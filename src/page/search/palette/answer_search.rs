@@ -5,7 +5,7 @@ use super::commands::{self, PageCommand};
 use super::view::PaletteView;
 use crate::page::common::dom::url;
 use crate::page::common::message::learn::LearnMsg;
-use crate::page::common::message::{Msg, ToolMsg};
+use crate::page::common::message::{LessonsMsg, Msg, ToolMsg};
 use crate::page::common::widgets::dialog::dialog_header;
 use crate::page::learn::learn_dialog::short_answer;
 use crate::page::learn::{card_focus, script_loading};
@@ -55,8 +55,10 @@ impl Component for AnswerSearch {
             return false;
         };
         match **tool {
-            ToolMsg::Learn(LearnMsg::ShowAnswer(question)) => self.answer = Some(question),
-            ToolMsg::Learn(LearnMsg::OpenLesson(lesson, step)) => {
+            ToolMsg::Lessons(LessonsMsg::Learn(LearnMsg::ShowAnswer(question))) => {
+                self.answer = Some(question)
+            }
+            ToolMsg::Lessons(LessonsMsg::Learn(LearnMsg::OpenLesson(lesson, step))) => {
                 on.emit(Msg::Dialog(None));
                 on.emit(script_loading::open_lesson(Bookmark::at(lesson, step), None).into());
             }
