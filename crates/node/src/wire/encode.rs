@@ -11,14 +11,15 @@ pub fn encode(message: &Message) -> Vec<u8> {
     bytes
 }
 
-/// Appends the encoded message to `bytes`. Use this to encode or hash many messages without allocating for
+/// Appends the encoded message to `bytes`. Use this to encode many messages without allocating for
 /// each.
 pub fn encode_into(message: &Message, bytes: &mut Vec<u8>) {
     bytes.extend([tag_of(&message.body), message.from.number(), message.to.number()]);
     write_varint(message.term.0, bytes);
     match &message.body {
         Body::RequestVote { last_log } | Body::PreVote { last_log } => write_entry_id(*last_log, bytes),
-        Body::RequestVoteReply { .. } | Body::PreVoteReply { .. } | Body::TimeoutNow => {}
+        Body::RequestVoteReply { vote_granted: _ } | Body::PreVoteReply { vote_granted: _ } => {}
+        Body::TimeoutNow => {}
         Body::ConfirmTerm { read } | Body::ConfirmTermReply { read } => write_varint(read.0, bytes),
         Body::AppendEntries { prev_log, entries, leader_commit } => {
             write_append_entries(*prev_log, entries, *leader_commit, bytes);

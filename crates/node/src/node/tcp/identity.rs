@@ -12,9 +12,11 @@ use std::sync::atomic::{AtomicU64, Ordering};
 /// Prefix of a peer's handshake line.
 pub const PEER_PREFIX: &str = "raftglass peer ";
 
-/// Version of the peer protocol. A handshake states the version only if it is above 1, because earlier
-/// releases cannot parse that suffix.
+/// Version of the peer protocol, including the wire format. Servers of different versions refuse each other.
 const VERSION: u32 = 1;
+
+/// Version of a handshake that states none. It is never written, because the first releases cannot parse that suffix.
+const FIRST_VERSION: u32 = 1;
 
 /// Text that precedes the version number in a handshake.
 const VERSION_PREFIX: &str = " version ";
@@ -171,8 +173,11 @@ impl Handshake {
 
     /// Returns the handshake without its prefix, in the form that [`parse`](Handshake::parse) accepts.
     pub(super) fn text(&self) -> String {
-        let version_suffix =
-            if self.version > VERSION { format!("{VERSION_PREFIX}{}", self.version) } else { String::new() };
+        let version_suffix = if self.version > FIRST_VERSION {
+            format!("{VERSION_PREFIX}{}", self.version)
+        } else {
+            String::new()
+        };
         format!("{} to {} {}{version_suffix}", self.from, self.to, DisplayCluster(self))
     }
 
@@ -181,8 +186,8 @@ impl Handshake {
         let (from, rest) = text.split_once(" to ")?;
         let (to, rest) = rest.split_once(" of ")?;
         let (rest, version) = match rest.split_once(VERSION_PREFIX) {
-            Some((rest, version)) => (rest, version.parse().ok().filter(|version| *version > VERSION)?),
-            None => (rest, VERSION),
+            Some((rest, version)) => (rest, version.parse().ok().filter(|version| *version > FIRST_VERSION)?),
+            None => (rest, FIRST_VERSION),
         };
         let (members, cluster) = rest.split_once(" in ")?;
         let members: Option<ServerSet> = members.split(' ').map(parse_server_id).collect();
