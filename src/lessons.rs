@@ -1,6 +1,6 @@
 //! The built-in lessons and challenges, by their URL names, for the CLI and the JavaScript API.
 
-use raftglass_run::student_result::{Reached, Uncheckable, check_named};
+use raftglass_practice::student_result::{Reached, Uncheckable, check_named};
 use raftglass_script::script::Script;
 
 include!(concat!(env!("OUT_DIR"), "/lessons.rs"));

@@ -1,6 +1,6 @@
 //! A student's verified result, as plain data for JavaScript.
 
-use raftglass_run::student_result::Reached;
+use raftglass_practice::student_result::Reached;
 use serde::Serialize;
 
 /// The score of a lesson, challenge or series of questions.

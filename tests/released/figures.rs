@@ -1,6 +1,6 @@
 //! The playable figures of releases 0.7.0 to 0.9.0, with the runs of their solutions and the result codes of readers.
 
-use raftglass::run::student_result::check;
+use raftglass::practice::student_result::check;
 use raftglass::script::{Script, run};
 use std::fs;
 use std::path::Path;

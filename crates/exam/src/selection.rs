@@ -2,8 +2,8 @@
 
 use super::Exam;
 use super::question_subtype::Form;
+use raftglass_input::{Pause, block_on};
 use raftglass_practice::{Kind, Level, Name, Question, QuestionGenerator, Seed};
-use raftglass_trace::{Pause, block_on};
 
 /// Maximum number of names to consider for one question.
 const MAX_CANDIDATES: usize = 200;

@@ -2,11 +2,11 @@
 //! Moodle can import the exports.
 
 use raftglass_exam::{Exam, Selection, gift, key, moodle, sheets};
+use raftglass_input::block_on;
 use raftglass_practice::{
     Answer, Answers, Claim, Kind, Level, Name, Prompt, Question, Seed, Statement, StoryEvent,
 };
 use raftglass_text::learn::practice as text;
-use raftglass_trace::block_on;
 use std::collections::BTreeMap;
 
 fn exam(number: u64) -> Exam {

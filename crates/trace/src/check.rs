@@ -41,7 +41,6 @@ pub(crate) mod replies;
 mod snapshots;
 pub(crate) mod test_outcome;
 
-use crate::cooperative_yield::{Pause, block_on};
 use crate::facts::Facts;
 use crate::infer_rpcs::rpc_and_field_names::{RpcKind, rpc_kind};
 use crate::infer_rpcs::rpc_kinds::is_unparsed_call;
@@ -52,6 +51,7 @@ use crate::model::{
 use known_commit::KnownCommit;
 use persistence::disks::Disks;
 use persistence::{save_before_reply, saved_state};
+use raftglass_input::{Pause, block_on};
 use raftglass_raft::{Body, ServerId, Term};
 use replies::ReplyChecker;
 use std::collections::BTreeMap;

@@ -9,9 +9,9 @@ pub(crate) mod json_scan;
 mod log_envelopes;
 pub(crate) mod packed_lists;
 
-use crate::cooperative_yield::Pause;
 use log_envelopes::strip_envelopes;
 use raftglass_input as typed;
+use raftglass_input::Pause;
 use std::borrow::Cow;
 
 /// Maximum number of bytes of a trace that are read, after decompression.

@@ -19,7 +19,6 @@ pub(crate) mod test_output;
 mod unjudgeable;
 mod unreadable_lines;
 
-use crate::cooperative_yield::{Pause, block_on};
 use crate::file_formats::broken_json::{Breakage, find_breakage};
 use crate::file_formats::json::{self, Json};
 use crate::file_formats::json_scan::scan_objects;
@@ -36,6 +35,7 @@ use event_details::{DetailLines, records};
 use failure_messages::parse_failure;
 use hangs::parse_hang;
 use placeholders::remove_placeholders;
+use raftglass_input::{Pause, block_on};
 use run_state::Run;
 use sampler::{Boundaries, Sampler};
 use saved_state::SavedStates;

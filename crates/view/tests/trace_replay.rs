@@ -8,7 +8,7 @@ use raftglass_view::traces::{Divergence, ReplayScript};
 fn replay_script(text: &str) -> ReplayScript {
     let trace = Trace::read(text.as_bytes()).expect("a trace");
     let test = &trace.tests[0];
-    let replay = raftglass_trace::block_on(ReplayScript::new(&trace, test, &test.judge(), &mut async || ()))
+    let replay = raftglass_input::block_on(ReplayScript::new(&trace, test, &test.judge(), &mut async || ()))
         .expect("a script");
     let script =
         Script::parse(&replay.script).unwrap_or_else(|errors| panic!("{}: {errors:?}", replay.script));

@@ -240,7 +240,7 @@ fn page_with(content: &str) -> String {
 fn a_released_page_with_a_title_is_graded_under_its_name() {
     let fixture: serde_json::Value =
         serde_json::from_str(include_str!("../../released/titled_page.json")).unwrap();
-    let code = raftglass_run::student_result::code_of_lesson(Some("week 2"), &[1], None);
+    let code = raftglass_practice::student_result::code_of_lesson(Some("week 2"), &[1], None);
     let folder = TestDir::new().with_file("page.html", page_with(&fixture["content"].to_string()));
     let printed = folder.run(&["result", "page.html", &code], "");
     assert_eq!(printed.output, "page.html: code 1: ok: 1 of 1 questions answered correctly\n");
@@ -249,7 +249,7 @@ fn a_released_page_with_a_title_is_graded_under_its_name() {
 #[test]
 fn a_saved_page_or_a_copy_stands_for_the_script() {
     let (page, content) = released_page("custom");
-    let code = raftglass_run::student_result::code_of_lesson(Some("week 1"), &[1], None);
+    let code = raftglass_practice::student_result::code_of_lesson(Some("week 1"), &[1], None);
     let grade = |file: &str, text: &str| {
         TestDir::new().with_file(file, text).run(&["result", file, &code], "").output
     };

@@ -1,7 +1,7 @@
 //! Tests that `raftglass result` grades only what students wrote, and reports what is unclear.
 
 use super::harness::{CliOutput, TestDir};
-use raftglass_run::student_result::code_of_lesson;
+use raftglass_practice::student_result::code_of_lesson;
 use raftglass_script::script::Script;
 use std::fs;
 

@@ -4,10 +4,10 @@ use crate::common::errors::{replay_error, script_error};
 use crate::common::units::{grouped, seconds, truncated};
 use crate::{Label, cli};
 use raftglass_node::store::StorageError;
+use raftglass_practice::student_result::Uncheckable;
 use raftglass_run::share::{
     Agreement, MAX_ACTIONS, MAX_BRANCHES, MAX_EVENTS, MAX_FILE_BYTES, MAX_LINK_BYTES, ShareError,
 };
-use raftglass_run::student_result::Uncheckable;
 use raftglass_script::script::ScriptError;
 use raftglass_sim::ENGINE;
 use raftglass_trace::MAX_TRACE_LINES;

@@ -1,8 +1,8 @@
 //! Checks a test whose lines were written late, as on a busy machine, in the order in which they were stamped.
 
 use super::clock_steps;
-use crate::cooperative_yield::Pause;
 use crate::model::{Judgement, Resolution, Test};
+use raftglass_input::Pause;
 
 impl Test {
     /// Checks the test with its events sorted by time. The result refers to the events of `self`.

@@ -4,11 +4,11 @@
 
 use super::replies::MAX_RUNNING_HANDLERS;
 use super::{clock_steps, double_votes, is_harmful};
-use crate::cooperative_yield::Pause;
 use crate::facts::Facts;
 use crate::model::{
     Check, DependentStep, EventKind, Fault, Judgement, Outcome, Resolution, SkipReason, Test, Verdict,
 };
+use raftglass_input::Pause;
 use raftglass_raft::{Decision, Term, VoteRefusal};
 use std::mem;
 

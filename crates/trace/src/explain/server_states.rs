@@ -2,9 +2,9 @@
 
 use crate::check::replies::ReplyChecker;
 use crate::check::replies::server_timeline::{ServerEvent, server_events};
-use crate::cooperative_yield::block_on;
 use crate::facts::Facts;
 use crate::model::{Call, Condition, Event, Request, ServerState, Test, last_entry_id};
+use raftglass_input::block_on;
 use raftglass_raft::{Body, EntryId, Index, Message, ServerId, ServerSet, Term};
 use std::collections::BTreeMap;
 

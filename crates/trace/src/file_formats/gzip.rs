@@ -27,7 +27,7 @@ pub(crate) async fn unzip(compressed: &[u8], max_len: usize, pause: &mut impl As
 
 #[cfg(test)]
 mod tests {
-    use crate::cooperative_yield::block_on;
+    use raftglass_input::block_on;
 
     /// "hello\n", compressed with `gzip -n`.
     const HELLO: &[u8] = b"\x1f\x8b\x08\0\0\0\0\0\0\x03\xcbH\xcd\xc9\xc9\xe7\x02\0 0:6\x06\0\0\0";

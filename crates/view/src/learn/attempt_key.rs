@@ -4,8 +4,8 @@
 use super::platform::Platform;
 use super::resumption::StoredTask;
 use super::task::TaskNote;
+use raftglass_practice::student_result::fingerprint;
 use raftglass_run::RunId;
-use raftglass_run::student_result::fingerprint;
 use raftglass_script::script::{QuizQuestion, Script};
 use std::slice;
 

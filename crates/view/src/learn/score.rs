@@ -1,7 +1,7 @@
 //! The result of a task: its score, and the code with which a teacher can check it.
 
 use raftglass_practice::Series;
-use raftglass_run::student_result::{code_of_lesson, code_of_run, code_of_series};
+use raftglass_practice::student_result::{code_of_lesson, code_of_run, code_of_series};
 use raftglass_script::script::{Judgement, QuizQuestion};
 use raftglass_sim::World;
 

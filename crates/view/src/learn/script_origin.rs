@@ -2,7 +2,7 @@
 
 use super::platform::Platform;
 use raftglass_embed::ScriptSource;
-use raftglass_run::student_result::name_of_file;
+use raftglass_practice::student_result::name_of_file;
 use raftglass_run::{RunId, Saved, script_hash};
 use raftglass_script::script::Script;
 use raftglass_sim::Action;

@@ -13,8 +13,8 @@ pub use codes::contains_code;
 pub use error::GradeError;
 pub use table::{Table, Tally};
 
+use raftglass_practice::student_result::{self, AnswerKey, Reached, Uncheckable};
 use raftglass_practice::{Kind, QuestionFilter, Series};
-use raftglass_run::student_result::{self, AnswerKey, Reached, Uncheckable};
 use raftglass_script::script::Script;
 use raftglass_text::cli;
 use raftglass_text::learn::lessons::questions_right;

@@ -7,10 +7,10 @@ pub mod steps;
 mod tests;
 
 use crate::common::shape::escaped;
+use raftglass_input::{Pause, block_on};
 use raftglass_run::share::has_narration;
 use raftglass_script::script::{Challenge, Line, Review, Script};
 use raftglass_text::{self as text, share::storyboard as labels};
-use raftglass_trace::{Pause, block_on};
 
 /// The style sheet of the document.
 pub const STYLE: &str = include_str!("storyboard/storyboard.css");

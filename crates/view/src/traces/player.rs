@@ -26,9 +26,10 @@ use super::event_conversion::time_range;
 use super::event_view::is_listed;
 use cues::{Cue, CueKind, Flight};
 use inferred::InferredStates;
+use raftglass_input::block_on;
 use raftglass_raft::ServerId;
 use raftglass_sim::MessageId;
-use raftglass_trace::{FaultPlace, Judgement, Test, block_on};
+use raftglass_trace::{FaultPlace, Judgement, Test};
 use servers::Histories;
 use trigger::Trigger;
 

@@ -3,7 +3,7 @@
 use super::cases::{Case, Route, SAVED_FIGURE};
 use super::checks::Reader;
 use super::moves::Move;
-use raftglass_run::student_result::{Reached, check};
+use raftglass_practice::student_result::{Reached, check};
 use raftglass_script::script::Script;
 use raftglass_view::learn::platform::RunNotes as _;
 

@@ -5,7 +5,7 @@ use super::moves::Move;
 use super::playable;
 use super::tab::Tab;
 use super::truth::FigureCheck;
-use raftglass_run::student_result::{Reached, check_named};
+use raftglass_practice::student_result::{Reached, check_named};
 use raftglass_script::script::{self, Line, PlayerState};
 use raftglass_sim::{Dials, Digest, Micros, ReplayEnd};
 use raftglass_view::learn::host_events::HostEvent;

@@ -4,9 +4,9 @@
 //! Notes are displayed verbatim, with server and time where these can be recognized. They are never judged.
 
 use super::line_attribution::{self, LineAttributor};
-use crate::cooperative_yield::Pause;
 use crate::file_formats::json::Json;
 use raftglass_input as typed;
+use raftglass_input::Pause;
 use raftglass_raft::{ServerId, ServerSet};
 
 /// Number of leading bytes from which the kind of file is detected.
@@ -216,7 +216,7 @@ fn annotation((annotation, line): (&Json<'_>, usize)) -> Option<Note> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cooperative_yield::block_on;
+    use raftglass_input::block_on;
 
     fn read(text: &str) -> Option<Notes> {
         block_on(Notes::read(text.as_bytes(), &mut async |_, _| ()))

@@ -6,7 +6,7 @@ use crate::learn::script_start::Task;
 use crate::share::grading::Assignment;
 use crate::share::saved_page::PageContent;
 use raftglass_practice::QuestionFilter;
-use raftglass_run::student_result::name_of_title;
+use raftglass_practice::student_result::name_of_title;
 use raftglass_script::script::Challenge;
 
 /// The name of a script without one. Result codes leave it out.

@@ -5,7 +5,7 @@ use crate::learn::player::Player;
 use crate::learn::script_start::LoadedChallenge;
 use crate::learn::visit::dropped_file;
 use crate::share::storyboard::is_lesson_or_challenge;
-use raftglass_run::student_result::name_of_file;
+use raftglass_practice::student_result::name_of_file;
 use raftglass_script::script::{Line, Script};
 
 /// A lesson or challenge. Unlike the script that plays, that of a challenge includes its goals and solution.

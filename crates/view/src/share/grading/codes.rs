@@ -1,6 +1,6 @@
 //! Finds result codes in the text that students submit, such as `<p>My code is answers=….</p>`.
 
-use raftglass_run::student_result::{CHECK_DIGITS, is_code};
+use raftglass_practice::student_result::{CHECK_DIGITS, is_code};
 
 const ANSWERS: &str = "answers=";
 const PRACTICE: &str = "practice=";

@@ -1,8 +1,8 @@
 //! [`GradeError`], the reason why a result code has no grade.
 
 use raftglass_practice::Name;
+use raftglass_practice::student_result::Uncheckable;
 use raftglass_run::share::ShareError;
-use raftglass_run::student_result::Uncheckable;
 use raftglass_text::share::grading as remarks;
 use raftglass_text::{cli, result_error};
 use std::fmt;

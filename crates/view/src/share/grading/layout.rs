@@ -1,6 +1,6 @@
 //! Finds the header of a list.
 
-use raftglass_run::student_result::is_code;
+use raftglass_practice::student_result::is_code;
 use std::collections::BTreeSet;
 
 /// Number of later rows with which a possible heading is compared.

@@ -2,7 +2,7 @@
 
 use csv::{ReaderBuilder, StringRecord};
 use raftglass_practice::Series;
-use raftglass_run::student_result::is_continuation;
+use raftglass_practice::student_result::is_continuation;
 use std::collections::BTreeMap;
 
 /// Maximum number of cells that are joined into one code: more than its questions and check digits.

@@ -6,7 +6,7 @@ use super::layout::{cell, filled_width, find_header, first_code_row, has_code, h
 use super::records::{cells, detect_separator, is_code_fence, records};
 use super::{Assignment, Grade, GradeError};
 use raftglass_input as typed;
-use raftglass_run::student_result::{CHECK_DIGITS, may_be_check_digits};
+use raftglass_practice::student_result::{CHECK_DIGITS, may_be_check_digits};
 use raftglass_text::cli as text;
 use raftglass_text::share::grading as remarks;
 use std::collections::BTreeSet;

@@ -2,7 +2,7 @@
 //! teacher has chosen a column.
 
 use super::{Assignment, GradeError, Table};
-use raftglass_run::student_result::code_of_lesson;
+use raftglass_practice::student_result::code_of_lesson;
 use raftglass_script::script::Script;
 use raftglass_test_support::seeds;
 use rand_pcg::Pcg32;

@@ -19,10 +19,10 @@ use crate::stage::logs::{command_label, indexes};
 use crate::stage::message_icons::Glyph;
 use crate::stage::moving::WHOLE;
 use crate::stage::server_shape::ServerShape;
+use raftglass_input::Pause;
 use raftglass_raft::{Index, Payload, Term};
 use raftglass_text as text;
 use raftglass_text::share::picture;
-use raftglass_trace::Pause;
 use std::fmt::Write as _;
 
 /// The picture's width in CSS pixels.

@@ -7,10 +7,10 @@ use crate::stage::message_icons::Glyph;
 use crate::stage::moving;
 use crate::stage::narration::Narrator;
 use crate::stage::service::{LostWrite, Parts, ServiceView, current_wrong_answer, is_violation_news};
+use raftglass_input::Pause;
 use raftglass_raft::{ServerId, Term};
 use raftglass_sim::{InFlight, Micros, Record, ReplayEnd, Violation, Weight, World, weight};
 use raftglass_text::{self as text, Sentence};
-use raftglass_trace::Pause;
 
 /// Number of events that are replayed between two pauses: about a millisecond of work.
 const EVENTS_PER_PIECE: u64 = 1_000;

@@ -4,8 +4,8 @@ use super::MAX_STEPS;
 use crate::learn::scene::Scene;
 use crate::share::picture::still_of_scene;
 use crate::stage::board::Plan;
+use raftglass_input::Pause;
 use raftglass_script::script::{Line, PlayerState, Script, ScriptPlayer};
-use raftglass_trace::Pause;
 use std::ops::Range;
 
 /// A picture with the texts that the reader sees beside it.

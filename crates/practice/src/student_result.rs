@@ -6,13 +6,13 @@
 //! | `answers=figure-8-2.1.0-FFFFFFCCCC` | lesson name, the answer to each question (from 1; 0 for none), the key's [`fingerprint`], and check digits |
 //! | `answers=figure-8-2.1.0-2818` | the same without a fingerprint, as releases up to 0.9.1 wrote it |
 //! | `answers=2.1.0` | only the answers, as the first releases wrote them |
-//! | `run=1.…` | the run that solves the challenge, encoded as in a [link](super::share) |
-//! | `practice=elected-2-71~1.3,7093` | a [series](raftglass_practice::Series) of exam questions with answers, and check digits (absent in the first releases) |
+//! | `run=1.…` | the run that solves the challenge, encoded as in a [link](raftglass_run::share) |
+//! | `practice=elected-2-71~1.3,7093` | a [series](Series) of exam questions with answers, and check digits (absent in the first releases) |
 //!
 //! A code contains no score. Checking it runs the script and grades the answers or actions again.
 
-use super::share::{MAX_EVENTS, ShareError, SharedBranch, SharedRun, from_fragment, to_fragment};
-use raftglass_practice::Series;
+use crate::Series;
+use raftglass_run::share::{MAX_EVENTS, ShareError, SharedBranch, SharedRun, from_fragment, to_fragment};
 use raftglass_script::script::{Attempt, Challenge, Failure, QuizQuestion, Script, WhyFailed};
 use raftglass_sim::{Place, Record};
 use std::cell::OnceCell;
