@@ -8,7 +8,7 @@ import { until } from "./soon.mjs";
 /** Installs `pageActivity` in a document, before any of its scripts run. */
 export function installActivity() {
   const { requestAnimationFrame, setTimeout, clearTimeout, ResizeObserver } = globalThis;
-  /** Pending timers without a delay. The page uses them to split rendering and other long jobs into slices. */
+  /** Pending timers without a delay, and messages in a channel. The page uses them to split long work into slices. */
   const slices = new Set();
   /** Counts the occasions on which the page may have changed the document in response to its own work. */
   let occasions = 0;
@@ -27,6 +27,20 @@ export function installActivity() {
   globalThis.clearTimeout = (id) => {
     slices.delete(id);
     clearTimeout(id);
+  };
+  globalThis.MessageChannel = class extends MessageChannel {
+    constructor() {
+      super();
+      const post = this.port2.postMessage.bind(this.port2);
+      this.port2.postMessage = (...args) => {
+        slices.add(this);
+        post(...args);
+      };
+      this.port1.addEventListener("message", () => {
+        slices.delete(this);
+        count();
+      });
+    }
   };
   globalThis.ResizeObserver = class extends ResizeObserver {
     constructor(callback) {

@@ -5,7 +5,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { rendered } from "../harness/activity.mjs";
+import { rendered, settled } from "../harness/activity.mjs";
 import { violations } from "../harness/axe.mjs";
 import { Cluster } from "../harness/cluster.mjs";
 import { openFromLearn } from "../harness/course.mjs";
@@ -139,6 +139,37 @@ test("a long exam shows its progress, and is cancelled by its button, a new numb
   const { name, files } = await save(page);
   await assertKeyFitsSheets(t, files, settings);
   assert.deepEqual(downloads, [name]);
+});
+
+test("an exam needs only a few timers, which a hidden tab delays by up to a minute each", async (t) => {
+  const { page } = await openCluster(t, { query: "?seed=7&paused" });
+  await openForm(page, { questions: 1, versions: 1 });
+  await save(page);
+  await page.getByRole("spinbutton", { name: "Questions" }).fill("60");
+  await settled(page);
+  await page.evaluate(() => {
+    // Every look at the clock takes 10 ms, so there are many slices on any machine.
+    let now = performance.now();
+    performance.now = () => (now += 10);
+    // Timers without a delay fire only when the rest of the page is idle.
+    const { setTimeout } = globalThis;
+    const held = [];
+    globalThis.wakeUps = 0;
+    globalThis.setTimeout = (callback, delay) => {
+      if (delay > 0) return setTimeout(callback, delay);
+      if (held.push(callback) === 1) wakeUp();
+      return 0;
+    };
+    async function wakeUp() {
+      do await new Promise((resolve) => setTimeout(resolve));
+      while (!(await globalThis.pageActivity.runSlices()));
+      globalThis.wakeUps += 1;
+      for (const callback of held.splice(0)) callback();
+    }
+  });
+  await save(page);
+  const wakeUps = await page.evaluate(() => globalThis.wakeUps);
+  assert.ok(wakeUps <= 8, `${wakeUps} wake-ups`);
 });
 
 test("a frame that may not save files offers the key and the sheets of one exam as text", async (t) => {
