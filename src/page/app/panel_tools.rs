@@ -165,8 +165,8 @@ impl PanelTools {
             }
             PanelsMsg::Share(msg) => self.share.handle_message(context.run, msg),
             PanelsMsg::Exam(ExamMsg::Save) => self.lessons.learn_dialog.printable_exam.start(context.run.on),
-            PanelsMsg::Exam(ExamMsg::Continue) => {
-                self.lessons.learn_dialog.printable_exam.run_slice(context.run.on)
+            PanelsMsg::Exam(ExamMsg::Progressed) => {
+                self.lessons.learn_dialog.printable_exam.save_if_ready(context.run.on)
             }
             PanelsMsg::File(msg) => self.files.set_file(msg),
             PanelsMsg::Picture(SvgExportMsg::SaveStill) => {

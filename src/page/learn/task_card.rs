@@ -45,7 +45,7 @@ impl CardState {
             self.question = None;
             return;
         };
-        let question = self.question.get_or_insert_with(|| (code.start)(posed.clone(), run, &mut self.focus));
+        let question = self.question.get_or_insert_with(|| (code.start)(posed.clone(), &mut self.focus));
         let script_player = learning.player.as_ref().map(|player| &player.script_player);
         question.refresh(script_player, run.session.has_new_violations());
         learning.question_score.clone_from(&question.view.score);

@@ -2,7 +2,7 @@
 
 use crate::page::common::dom::generated_file::{Content, File};
 use crate::page::common::dom::url;
-use crate::page::common::job::{Job, Progress};
+use crate::page::common::job::{Job, Progress, RunningJob};
 use crate::page::common::message::Msg;
 use crate::page::common::message::tools::StoryboardMsg;
 use crate::page::common::widgets::buttons::Button;
@@ -10,7 +10,6 @@ use crate::page::common::widgets::dialog::dialog_header;
 use crate::page::common::widgets::download;
 use crate::page::common::widgets::memoized_component::on_event;
 use crate::page::learn::dropped_lesson::MAX_CHECKED_EVENTS;
-use crate::page::timeline::emit_deferred;
 use gloo_events::EventListener;
 use js_sys::{Array, Function, Reflect};
 use raftglass_text::share::storyboard as text;
@@ -32,7 +31,7 @@ pub struct StoryboardDialog {
 }
 
 enum Preview {
-    Drawing(Job<Preview>),
+    Drawing(RunningJob<Preview>),
     /// The storyboard, and the document of its frame.
     Ready(Storyboard, AttrValue),
     /// The reason why there is no storyboard.
@@ -50,7 +49,7 @@ impl Preview {
     fn new(task: &TaskScript, form: Form, on: &Callback<Msg>) -> Preview {
         let script = task.script.clone();
         let title = task.title.clone().unwrap_or_else(|| text::STORYBOARD.to_string());
-        let mut preview = Preview::Drawing(Job::new(async move |progress: Progress| {
+        let job = Job::new(async move |progress: Progress| {
             let mut pause = async |done, total| progress.pause(done, total).await;
             match storyboard_in_pieces(&script, &title, form, MAX_CHECKED_EVENTS, &mut pause).await {
                 Ok(storyboard) => {
@@ -59,17 +58,8 @@ impl Preview {
                 }
                 Err(message) => Preview::Failed(message),
             }
-        }));
-        preview.run_slice(on);
-        preview
-    }
-
-    fn run_slice(&mut self, on: &Callback<Msg>) {
-        let Preview::Drawing(job) = self else { return };
-        match job.run_slice() {
-            Some(finished) => *self = finished,
-            None => emit_deferred(on, StoryboardMsg::Continue),
-        }
+        });
+        Preview::Drawing(job.spawn(on.reform(|()| StoryboardMsg::Progressed.into())))
     }
 }
 
@@ -87,7 +77,11 @@ impl StoryboardDialog {
             (StoryboardMsg::Form(form), ..) => {
                 (self.form, self.preview) = (*form, Preview::new(&self.task, *form, on))
             }
-            (StoryboardMsg::Continue, ..) => self.preview.run_slice(on),
+            (StoryboardMsg::Progressed, Preview::Drawing(job), _) => {
+                if let Some(finished) = job.take_result() {
+                    self.preview = finished;
+                }
+            }
             (StoryboardMsg::Loaded, _, Some(window)) => {
                 adopt_style(&window);
                 let on = on.clone();
@@ -105,7 +99,13 @@ impl StoryboardDialog {
                 let content = Content::Text(storyboard.document().into(), "text/html");
                 download::save(File { name, content }, on);
             }
-            (StoryboardMsg::Loaded | StoryboardMsg::Print | StoryboardMsg::Save, ..) => {}
+            (
+                StoryboardMsg::Progressed
+                | StoryboardMsg::Loaded
+                | StoryboardMsg::Print
+                | StoryboardMsg::Save,
+                ..,
+            ) => {}
         }
     }
 

@@ -2,19 +2,17 @@
 
 use super::log_output_view::NotesView;
 use super::report::TraceView;
-use crate::page::common::browser::{ProgressCallback, yield_now};
+use crate::page::common::browser::ProgressCallback;
 use crate::page::common::chunks::fetched_with;
 use crate::page::common::dom::{site_file, style_sheet};
+use crate::page::common::job::{Job, Progress};
 use crate::page::common::message::imports::ParsedFile;
-use js_sys::{Date, Uint8Array};
+use js_sys::Uint8Array;
 use raftglass_run::share::{is_foreign, resembles_script};
 use raftglass_text::traces::not_read;
 use raftglass_trace::{File, Judgement, MAX_TRACE_BYTES, Unreadable};
 use raftglass_view::traces::oversized_file_error;
-use std::cell::Cell;
-use std::future::poll_fn;
-use std::pin::{Pin, pin};
-use std::task::Poll;
+use std::pin::Pin;
 use wasm_bindgen_futures::JsFuture;
 
 /// A function that parses and checks a trace, given the file's bytes, its name and a progress callback.
@@ -23,7 +21,7 @@ type TraceReader = fn(Vec<u8>, String, ProgressCallback) -> Pin<Box<dyn Future<O
 fetched_with!(trace, fetch_trace() -> TraceReader { read });
 
 /// Maximum time between two yields to the browser, in milliseconds.
-const SLICE_MS: f64 = 12.0;
+pub const SLICE_MS: f64 = 12.0;
 /// The progress bar's maximum. The first half is for parsing, the second for checking.
 const PROGRESS_MAX: usize = 1_000;
 
@@ -49,23 +47,16 @@ fn read(
     name: String,
     on_progress: ProgressCallback,
 ) -> Pin<Box<dyn Future<Output = ParsedFile>>> {
-    Box::pin(async move {
-        let done = Cell::new(0);
-        let mut work = pin!(create_viewer(&bytes, name, &done));
-        let read = poll_fn(|context| {
-            if !on_progress(done.get() as u64, PROGRESS_MAX as u64) {
-                return Poll::Ready(None);
-            }
-            work.as_mut().poll(context).map(Some)
-        });
-        read.await.unwrap_or(ParsedFile::Cancelled)
-    })
+    let job = Job::new(async move |progress: Progress| create_viewer(&bytes, name, &progress).await);
+    let reading = job.with_slice_ms(SLICE_MS).run(move |done| on_progress(done as u64, PROGRESS_MAX as u64));
+    Box::pin(async { reading.await.unwrap_or(ParsedFile::Cancelled) })
 }
 
-async fn create_viewer(bytes: &[u8], name: String, done: &Cell<usize>) -> ParsedFile {
-    match parse_and_judge(bytes, done).await {
+async fn create_viewer(bytes: &[u8], name: String, progress: &Progress) -> ParsedFile {
+    match parse_and_judge(bytes, progress).await {
         Ok((File::Trace(trace), judgements)) => {
-            ParsedFile::Trace(Box::new(TraceView::new(name, trace, judgements, &mut yielding()).await))
+            let mut pause = async || progress.pause(PROGRESS_MAX, PROGRESS_MAX).await;
+            ParsedFile::Trace(Box::new(TraceView::new(name, trace, judgements, &mut pause).await))
         }
         Ok((File::Notes(notes), _)) => {
             ParsedFile::Notes(notes.clone(), Box::new(NotesView::new(name, notes)))
@@ -78,25 +69,13 @@ async fn create_viewer(bytes: &[u8], name: String, done: &Cell<usize>) -> Parsed
     }
 }
 
-/// Returns a function that yields to the browser once in each [`SLICE_MS`].
-fn yielding() -> impl AsyncFnMut() {
-    let mut last_yield = Date::now();
-    async move || {
-        if Date::now() - last_yield > SLICE_MS {
-            yield_now().await;
-            last_yield = Date::now();
-        }
-    }
-}
-
-/// Parses and checks a file, yielding to the browser within each frame. Writes the progress to `done`, from 0
-/// to `PROGRESS_MAX`. Returns the file and the verdict on each of its tests.
-pub async fn parse_and_judge(bytes: &[u8], done: &Cell<usize>) -> Result<(File, Vec<Judgement>), Unreadable> {
-    let mut yield_if_due = yielding();
-    let mut reading = async |line: usize, lines: usize| {
-        done.set(PROGRESS_MAX / 2 * line / lines.max(1));
-        yield_if_due().await;
-    };
+/// Parses and checks a file, as the work of a [`Job`]. Returns the file and the verdict on each of its tests.
+pub async fn parse_and_judge(
+    bytes: &[u8],
+    progress: &Progress,
+) -> Result<(File, Vec<Judgement>), Unreadable> {
+    let pause = async |done| progress.pause(done, PROGRESS_MAX).await;
+    let mut reading = async |line: usize, lines: usize| pause(PROGRESS_MAX / 2 * line / lines.max(1)).await;
     let file = File::read_in_pieces(bytes, &mut reading).await?;
     let File::Trace(trace) = &file else { return Ok((file, Vec::new())) };
     let events: usize = trace.tests.iter().map(|test| test.events.len()).sum();
@@ -104,8 +83,7 @@ pub async fn parse_and_judge(bytes: &[u8], done: &Cell<usize>) -> Result<(File, 
     for test in &trace.tests {
         let mut judging = async |part: usize, parts: usize| {
             let judged = events_done + test.events.len() * part / parts.max(1);
-            done.set(PROGRESS_MAX / 2 + PROGRESS_MAX / 2 * judged / events.max(1));
-            yield_if_due().await;
+            pause(PROGRESS_MAX / 2 + PROGRESS_MAX / 2 * judged / events.max(1)).await;
         };
         let mut judgement = test.judge_in_pieces(&mut judging).await;
         judgement.follow_report(test);

@@ -6,8 +6,9 @@ use super::worker_pool::{WorkerId, WorkerPool};
 use super::{result_storage, results};
 use crate::page::common::dom::key_press::{KeyPress, is_in};
 use crate::page::common::dom::{site_file, style_sheet};
+use crate::page::common::job;
 use crate::page::learn::{next_task, progress_storage};
-use crate::page::traces::reader::parse_and_judge;
+use crate::page::traces::reader::{SLICE_MS, parse_and_judge};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use raftglass_text::{Label, Language, write_raft::results as text};
 use raftglass_trace::{File, Judgement, Trace};
@@ -15,7 +16,6 @@ use raftglass_view::learn::course::Step;
 use raftglass_view::learn::progress::LabPart;
 use raftglass_view::write_raft::test_result::{Outcome, TestResult, fingerprint};
 use raftglass_view::write_raft::test_results::{SAFETY, TestResults, take_longest};
-use std::cell::Cell;
 use std::ops::Range;
 use std::rc::Rc;
 use web_sys::{Element, window};
@@ -238,7 +238,7 @@ impl TestsPanel {
             self.set_recording(if job.wants_trace { Recording::Loading } else { Recording::Missing });
             if job.wants_trace {
                 let serial = self.serial;
-                ctx.link().send_future(async move { TestsMsg::Parsed(serial, parse(&trace).await) });
+                ctx.link().send_future(async move { TestsMsg::Parsed(serial, parse(trace).await) });
             }
         }
         let Some(batch) = &mut self.batch else { return };
@@ -311,11 +311,13 @@ impl TestsPanel {
 }
 
 /// Parses and checks a trace without blocking the page, and loads the player's style sheet.
-async fn parse(trace: &[u8]) -> Recording {
+async fn parse(trace: Vec<u8>) -> Recording {
     if style_sheet::fetch(&["trace.css"]).await.is_none() {
         site_file::report_failure();
     }
-    let Ok((File::Trace(trace), judgements)) = parse_and_judge(trace, &Cell::new(0)).await else {
+    let parsing =
+        job::Job::new(async move |progress: job::Progress| parse_and_judge(&trace, &progress).await);
+    let Ok((File::Trace(trace), judgements)) = parsing.with_slice_ms(SLICE_MS).finish().await else {
         return Recording::Empty;
     };
     let Some(judgement) = judgements.into_iter().next() else { return Recording::Empty };

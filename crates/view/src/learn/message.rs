@@ -44,6 +44,6 @@ pub enum TaskMsg {
     /// This run belongs to a finished lesson or exam question, so its cluster is to be restored to normal
     /// operation.
     Recover(RunId),
-    /// Does the next slice of background work: judging the run, or generating the next question.
+    /// Judges the next slice of the run.
     RunSlice,
 }

@@ -59,6 +59,6 @@ pub enum PrintMsg {
 pub enum ExamMsg {
     /// Begins to generate a new exam, which is then downloaded with its answer key.
     Save,
-    /// Generates the next questions.
-    Continue,
+    /// More questions have been generated, or all of them.
+    Progressed,
 }

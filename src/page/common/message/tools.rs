@@ -71,8 +71,8 @@ pub enum GradesMsg {
 #[derive(Debug)]
 pub enum StoryboardMsg {
     Form(Form),
-    /// Continues drawing the steps for one time slice.
-    Continue,
+    /// More steps have been drawn, or all of them.
+    Progressed,
     /// The preview's frame has loaded its document.
     Loaded,
     Print,

@@ -3,13 +3,12 @@
 use crate::page::common::browser;
 use crate::page::common::dom::generated_file::{Content, File};
 use crate::page::common::dom::query::{find, scroll_to};
-use crate::page::common::job::{Job, Progress};
+use crate::page::common::job::{Job, Progress, RunningJob};
 use crate::page::common::message::Msg;
 use crate::page::common::message::learn::{ExamMsg, LearnMsg, PrintMsg};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::download;
 use crate::page::common::widgets::memoized_component::on_event;
-use crate::page::timeline::emit_deferred;
 use crate::zip::zip;
 use js_sys::Date;
 use raftglass_exam::{Exam, Selection, key, sheet, sheets};
@@ -26,7 +25,7 @@ pub struct PrintableExam {
     /// Whether the exam has been saved and has questions that are alike.
     repeats: bool,
     /// The exam that is being generated.
-    job: Option<Job<Selection>>,
+    job: Option<RunningJob<Selection>>,
 }
 
 impl Default for PrintableExam {
@@ -56,10 +55,10 @@ impl PrintableExam {
         let Some(random) = browser::random::seed() else { return report_failure(on) };
         let exam = Exam { seed: Seed::newest(random), ..self.exam.clone() };
         self.repeats = false;
-        self.job = Some(Job::new(async move |progress: Progress| {
+        let job = Job::new(async move |progress: Progress| {
             exam.select_in_pieces(&mut async |done, total| progress.pause(done, total).await).await
-        }));
-        self.run_slice(on);
+        });
+        self.job = Some(job.spawn(on.reform(|()| ExamMsg::Progressed.into())));
         // The form is at the end of the dialog, so the progress appears below its edge.
         spawn_local(async {
             browser::yield_now().await;
@@ -67,12 +66,9 @@ impl PrintableExam {
         });
     }
 
-    /// Generates some questions, and schedules the rest. After the last one, downloads the exam.
-    pub fn run_slice(&mut self, on: &Callback<Msg>) {
-        let Some(job) = &mut self.job else { return };
-        let Some(exam) = job.run_slice() else {
-            return emit_deferred(on, ExamMsg::Continue);
-        };
+    /// Downloads the exam, if it has been generated.
+    pub fn save_if_ready(&mut self, on: &Callback<Msg>) {
+        let Some(exam) = self.job.as_ref().and_then(RunningJob::take_result) else { return };
         self.job = None;
         self.repeats = exam.repeats_questions();
         if archive(&exam, &Date::new_0()).and_then(|file| download::save(file, on)).is_none() {

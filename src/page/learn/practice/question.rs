@@ -1,12 +1,12 @@
 //! The state of the open exam question: the selection, the answer, and the question that comes next.
 
-use super::question_generation::{self, QuestionGenerator};
+use super::question_generation::{self, generation};
 use crate::page::common::browser::task_runs::Browser;
+use crate::page::common::job::RunningJob;
 use crate::page::common::message::learn::TaskMsg;
 use crate::page::common::run_state::RunState;
 use crate::page::learn::card_focus::{CardFocus, Scroll};
 use crate::page::learn::next_task::{record_answer, record_series};
-use crate::page::timeline::emit_deferred;
 use raftglass_input::half_width;
 use raftglass_practice::{Answer, Answers, Question, Series};
 use raftglass_script::script::{PlayerState, ScriptPlayer};
@@ -15,13 +15,14 @@ use raftglass_view::learn::score::Score;
 use raftglass_view::learn::script_start::PosedQuestion;
 use raftglass_view::learn::task::TaskNote;
 use std::rc::Rc;
+use yew::Callback;
 
 /// The state of the open exam question and its series.
 pub struct QuestionTask {
     pub view: QuestionView,
     series: Series,
     /// The next question. It depends on the answer, so it is generated only after this one is answered.
-    next: Option<NextQuestion>,
+    next: Option<RunningJob<Question>>,
     /// The script lines at which the steps of the question's story (the events leading up to it) begin.
     steps: Vec<usize>,
 }
@@ -47,13 +48,8 @@ pub struct QuestionView {
     pub playback_ended: bool,
 }
 
-enum NextQuestion {
-    Generating(Box<QuestionGenerator>),
-    Ready(Box<Question>),
-}
-
 impl QuestionTask {
-    pub fn new(posed: Rc<PosedQuestion>, run: &RunState, focus: &mut CardFocus) -> QuestionTask {
+    pub fn new(posed: Rc<PosedQuestion>, focus: &mut CardFocus) -> QuestionTask {
         let answer = posed.series.last().and_then(|(_, answer)| answer).cloned();
         let (chosen, typed) = fields(answer.as_ref());
         let series = posed.series.clone();
@@ -73,7 +69,7 @@ impl QuestionTask {
         let mut task = QuestionTask { view, series, next: None, steps };
         task.focus_newest(focus);
         if task.view.answer.is_some() {
-            task.start_generating(run);
+            task.start_generating();
         }
         task
     }
@@ -106,18 +102,14 @@ impl QuestionTask {
         focus.request(newest, scroll);
     }
 
-    fn start_generating(&mut self, run: &RunState) {
+    fn start_generating(&mut self) {
         let PosedQuestion { question, filter, traced, .. } = &*self.view.posed;
         if !traced.is_empty() {
             return;
         }
         // A question that was requested by name is followed by others of its kind.
         let filter = filter.after(&self.series);
-        self.next = Some(NextQuestion::Generating(Box::new(QuestionGenerator::new(
-            filter,
-            Some(question.name.kind),
-        ))));
-        emit_deferred(run.on, TaskMsg::RunSlice);
+        self.next = Some(generation(filter, Some(question.name.kind)).spawn(Callback::noop()));
     }
 
     pub fn handle_message(&mut self, run: &RunState, focus: &mut CardFocus, msg: &TaskMsg) {
@@ -152,16 +144,13 @@ impl QuestionTask {
             TaskMsg::Continue => {
                 let (series, length) = (self.series.clone(), self.view.posed.length);
                 let filter = self.view.posed.filter.after(&series);
-                match &self.next {
-                    Some(NextQuestion::Ready(question)) => {
-                        open(PosedQuestion::next_in_series(series, length, (**question).clone(), filter));
-                    }
-                    _ => run
+                match self.next.as_ref().and_then(RunningJob::cloned_result) {
+                    Some(question) => open(PosedQuestion::next_in_series(series, length, question, filter)),
+                    None => run
                         .on
                         .emit(question_generation::next_question(filter, series, length, id.cloned()).into()),
                 }
             }
-            TaskMsg::RunSlice => self.generate(run),
             _ => {}
         }
     }
@@ -182,16 +171,7 @@ impl QuestionTask {
             record_series(*filter, score);
         }
         self.view.answer = Some(answer);
-        self.start_generating(run);
-    }
-
-    /// Works on generating the next question for one time slice, and schedules another if it is not ready.
-    fn generate(&mut self, run: &RunState) {
-        let Some(NextQuestion::Generating(generator)) = &mut self.next else { return };
-        match generator.run_slice() {
-            None => emit_deferred(run.on, TaskMsg::RunSlice),
-            Some(question) => self.next = Some(NextQuestion::Ready(Box::new(question))),
-        }
+        self.start_generating();
     }
 }
 

@@ -1,7 +1,7 @@
 //! The entry points of the exam questions. Their code is in the chunk `panels`, so that lessons do not wait for it.
 
 use super::question::{QuestionTask, QuestionView};
-use super::question_generation::{QuestionGenerator, question_script};
+use super::question_generation::{generation, question_script};
 use crate::page::common::chunks::fetched_with;
 use crate::page::common::message::learn::TaskMsg;
 use crate::page::common::message::{Msg, ScriptProblem};
@@ -24,14 +24,14 @@ type Generating = Pin<Box<dyn Future<Output = Question>>>;
 pub struct QuestionCode {
     pub generate: fn(QuestionFilter) -> Generating,
     pub script: fn(PosedQuestion, Speed) -> ScriptStart,
-    pub start: fn(Rc<PosedQuestion>, &RunState, &mut CardFocus) -> QuestionTask,
+    pub start: fn(Rc<PosedQuestion>, &mut CardFocus) -> QuestionTask,
     pub handle_message: fn(&mut QuestionTask, &RunState, &mut CardFocus, &TaskMsg),
     pub card: fn(&QuestionView, &Callback<Msg>) -> Card,
 }
 
 fetched_with!(panels, fetch_questions() -> QuestionCode {
     QuestionCode {
-        generate: |filter| Box::pin(QuestionGenerator::new(filter, None).finish()),
+        generate: |filter| Box::pin(generation(filter, None).finish()),
         script: question_script,
         start: QuestionTask::new,
         handle_message: QuestionTask::handle_message,

@@ -1,9 +1,9 @@
 //! Generates exam questions without blocking the page, and creates the requests that open their runs.
 
 use super::question_code::QuestionCode;
-use crate::page::common::browser::{self, yield_now};
-use crate::page::common::dom::clock::now_ms;
+use crate::page::common::browser;
 use crate::page::common::dom::url::options;
+use crate::page::common::job::{Job, Progress};
 use crate::page::common::message::open_request::{OpenRequest, OpenStepResult, UrlChange};
 use crate::page::common::preferences;
 use crate::page::learn::progress_storage;
@@ -172,61 +172,34 @@ const SLICE_MS: f64 = 6.0;
 /// one is used.
 const MAX_ATTEMPTS: usize = 30;
 
-/// Generates an exam question in time slices, so that the page stays responsive.
-pub struct QuestionGenerator {
-    filter: QuestionFilter,
-    random: Generator,
-    next: NextQuestion,
-    builder: practice::QuestionGenerator,
-    attempts: usize,
-}
-
-impl QuestionGenerator {
-    /// Picks a question that matches the filter and suits the learner; `last` is the kind of the previous one.
-    pub fn new(filter: QuestionFilter, last: Option<Kind>) -> QuestionGenerator {
-        let mut random = Generator::new(browser::random::seed().unwrap_or_default(), b"practice page", 0);
-        let next = progress_storage::learner().next(filter, last, &mut random);
-        let builder = practice::QuestionGenerator::new(random_name(next, filter, &mut random));
-        QuestionGenerator { filter, random, next, builder, attempts: 0 }
-    }
-
-    /// Works for one time slice. Returns the question once it is ready.
-    pub fn run_slice(&mut self) -> Option<Question> {
-        let end = now_ms() + SLICE_MS;
+/// Returns the job that generates a question which matches the filter and suits the learner. `last` is the kind of
+/// the previous question.
+pub fn generation(filter: QuestionFilter, last: Option<Kind>) -> Job<Question> {
+    let mut random = Generator::new(browser::random::seed().unwrap_or_default(), b"practice page", 0);
+    let next = progress_storage::learner().next(filter, last, &mut random);
+    let job = Job::new(async move |progress: Progress| {
+        let mut builder = practice::QuestionGenerator::new(random_name(next, filter, &mut random));
+        let mut attempts = 0;
         loop {
-            if let Some(question) = self.builder.attempt() {
+            if let Some(question) = builder.attempt() {
                 let covers =
                     |about| question.mistakes.iter().any(|(misconception, _)| *misconception == about);
-                let suits = match self.filter.quiz {
+                let suits = match filter.quiz {
                     Some(quiz) => quiz.suits(&question),
                     None => {
-                        self.next.about.is_none_or(covers)
-                            || self.attempts >= MAX_ATTEMPTS
-                            || self.filter.seed.is_some()
+                        next.about.is_none_or(covers) || attempts >= MAX_ATTEMPTS || filter.seed.is_some()
                     }
                 };
                 if suits {
-                    return Some(question);
+                    return question;
                 }
-                self.attempts += 1;
-                self.builder =
-                    practice::QuestionGenerator::new(random_name(self.next, self.filter, &mut self.random));
+                attempts += 1;
+                builder = practice::QuestionGenerator::new(random_name(next, filter, &mut random));
             }
-            if now_ms() >= end {
-                return None;
-            }
+            progress.pause(0, 1).await;
         }
-    }
-
-    /// Runs slices until the question is ready, and yields to the browser between them.
-    pub async fn finish(mut self) -> Question {
-        loop {
-            if let Some(question) = self.run_slice() {
-                return question;
-            }
-            yield_now().await;
-        }
-    }
+    });
+    job.with_slice_ms(SLICE_MS)
 }
 
 fn random_name(next: NextQuestion, filter: QuestionFilter, random: &mut Generator) -> Name {
