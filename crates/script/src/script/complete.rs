@@ -166,7 +166,10 @@ impl Completer<'_> {
     /// after the verb.
     fn messages(&self) -> Vec<Offer> {
         let (line, words) = (format!("{}{}", self.before, self.prefix), self.before.trim_start());
-        let verb = MessageVerb::names().find(|verb| words.starts_with(&format!("{verb} ")));
+        let verb = MessageVerb::ALL
+            .into_iter()
+            .map(|it| it.verb().word())
+            .find(|verb| words.starts_with(&format!("{verb} ")));
         let Some(verb) = verb else { return Vec::new() };
         let start = line.len() - line.trim_start().len() + verb.len() + 1;
         let prefix = line[start..].to_lowercase();

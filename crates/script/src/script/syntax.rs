@@ -6,6 +6,7 @@ pub(super) mod comparison;
 pub(super) mod condition;
 pub(super) mod condition_syntax;
 pub(super) mod entries;
+pub(super) mod keyword;
 pub(super) mod line_error;
 pub(super) mod lines;
 pub(super) mod message;

@@ -3,6 +3,7 @@
 //! A part between commas that is typed in full is a search, even if it is also a client's command or a script line.
 
 use crate::Label;
+use raftglass_script::script::{Keyword, Verb};
 
 pub const NEW_RUN: Label =
     label!("reset restart start over clear delete seed number of servers add more 3 5 7 servers");
@@ -31,12 +32,13 @@ pub const LOGS: Label = label!("state machine entries");
 
 /// Returns the search synonyms of a script command, or an empty string if it has none.
 pub fn for_line(word: &str) -> &'static str {
-    match word {
-        "crash" => t!("kill shut down turn off fail"),
-        "restart" => t!("start again recover reboot"),
-        "disconnect" => t!("isolate unplug offline"),
-        "slow" => t!("delay latency lag"),
-        "propose" => t!("write a command"),
+    let Some(Keyword::Action(verb)) = Keyword::of(word) else { return "" };
+    match verb {
+        Verb::Crash => t!("kill shut down turn off fail"),
+        Verb::Restart => t!("start again recover reboot"),
+        Verb::Disconnect => t!("isolate unplug offline"),
+        Verb::SlowLink => t!("delay latency lag"),
+        Verb::Propose => t!("write a command"),
         _ => "",
     }
 }

@@ -1,8 +1,10 @@
 //! Example values for autocompletion: common values, and values taken from the simulated cluster.
 
 use super::CompletionContext;
+use crate::script::syntax::keyword::{Keyword, TextArgument, Verb};
 use crate::script::syntax::line_error::Expected;
 use crate::script::syntax::quote;
+use crate::script::syntax::reader::Reader;
 use crate::script::syntax::setup::value_of;
 
 /// Generates example values for autocompletion at one position in a script line.
@@ -71,8 +73,10 @@ impl Examples<'_> {
     fn quoted(&self) -> Vec<String> {
         let mut words = self.before.split_whitespace();
         let texts = match (words.next(), words.nth(1)) {
-            (Some("read" | "ask-read"), _) => self.keys(),
-            (Some("disk"), Some("set" | "remove")) => vec!["state".to_owned(), "log/1".to_owned()],
+            (Some(verb), _) if Keyword::text_argument(verb) == TextArgument::Key => self.keys(),
+            (Some(verb), Some("set" | "remove")) if verb == Verb::Disk.word() => {
+                vec!["state".to_owned(), "log/1".to_owned()]
+            }
             _ => self.commands(),
         };
         let quote = |text: &String| {
@@ -99,7 +103,7 @@ impl Examples<'_> {
         let texts = match last {
             Some("key") => self.keys(),
             Some("answered") => ["ok", "5"].map(str::to_owned).to_vec(),
-            Some("mark") => vec!["here".to_owned()],
+            Some(word) if let Some(text) = example_sentence(word) => vec![text],
             _ => vec!["5".to_owned()],
         };
         texts.iter().map(|text| quote::Text(text).to_string()).chain(self.closed_string()).collect()
@@ -112,6 +116,15 @@ impl Examples<'_> {
         let closed = format!("{}\"", self.prefix);
         (open && self.prefix.len() > 1 && quote::read(&closed).is_ok()).then_some(closed)
     }
+}
+
+/// Returns the sentence in the example of the step `word`, if it takes one.
+fn example_sentence(word: &str) -> Option<String> {
+    let keyword @ Keyword::Step(_) = Keyword::of(word)? else { return None };
+    if Keyword::text_argument(word) != TextArgument::Sentence {
+        return None;
+    }
+    Reader::new(keyword.example().strip_prefix(word)?).text().ok()
 }
 
 fn is_number(text: &str) -> bool {

@@ -1,5 +1,6 @@
 //! Syntax errors that name what to write instead, for mistakes whose plain error would not.
 
+use crate::script::syntax::keyword::{Keyword, StepWord, TextArgument, Verb};
 use crate::script::syntax::line_error::{Expected, FoundText, LineError};
 use crate::script::syntax::quote;
 use crate::script::syntax::reader::{Reader, Word};
@@ -41,14 +42,14 @@ pub enum Remedy {
 
 /// Verbs that are unknown, or not allowed everywhere, each with the verb that is nearest in meaning.
 const SIMILAR_VERBS: [(&str, &str); 8] = [
-    ("elect", "timeout"),
-    ("write", "propose"),
-    ("kill", "crash"),
-    ("stop", "crash"),
-    ("reboot", "reload"),
-    ("isolate", "disconnect"),
-    ("split", "partition"),
-    ("sleep", "wait"),
+    (StepWord::Elect.word(), Verb::Timeout.word()),
+    ("write", Verb::Propose.word()),
+    ("kill", Verb::Crash.word()),
+    ("stop", Verb::Crash.word()),
+    ("reboot", Verb::Reload.word()),
+    ("isolate", Verb::Disconnect.word()),
+    ("split", Verb::Partition.word()),
+    ("sleep", StepWord::Wait.word()),
 ];
 
 impl Remedy {
@@ -127,13 +128,14 @@ fn words(line: &str) -> Vec<Word<'_>> {
 }
 
 fn missing_text(previous: &[&str]) -> Option<Remedy> {
+    let takes = |word: &str, text| Keyword::text_argument(word) == text;
     Some(match previous {
         [.., "key"] => Remedy::Key,
         [.., "key", _] => Remedy::Value,
-        [.., "read" | "ask-read", asked] if *asked != "answered" => Remedy::KeyToRead,
-        [.., "propose" | "ask" | "ask-any", _] => Remedy::Command,
+        [.., verb, asked] if takes(verb, TextArgument::Key) && *asked != "answered" => Remedy::KeyToRead,
+        [.., verb, _] if takes(verb, TextArgument::Command) => Remedy::Command,
         [.., "set" | "remove"] | [.., "set", _] => Remedy::DiskKey,
-        ["goal" | "hint" | "answer" | "because" | "mark"] => Remedy::Sentence,
+        [keyword] if takes(keyword, TextArgument::Sentence) => Remedy::Sentence,
         _ => return None,
     })
 }
@@ -148,7 +150,8 @@ fn wrong_unit(previous: &[&str], word: &str) -> Option<Remedy> {
 
 fn wrong_verb(verb: &str, allowed: &[&str]) -> Option<Remedy> {
     // Only a button allows actions, but no waits.
-    if ["wait", "expect"].contains(&verb) && allowed.contains(&"crash") && !allowed.contains(&verb) {
+    let is_wait_or_check = matches!(StepWord::of(verb), Some(StepWord::Wait | StepWord::Expect));
+    if is_wait_or_check && allowed.contains(&Verb::Crash.word()) && !allowed.contains(&verb) {
         return Some(Remedy::ButtonAction);
     }
     let (_, similar) =

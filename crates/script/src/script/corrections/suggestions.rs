@@ -1,6 +1,7 @@
 //! "Did you mean" suggestions for misspelled keywords, and clearer errors for other common mistakes.
 
 use super::lenient::Parser;
+use crate::script::syntax::keyword::{Keyword, TextArgument};
 use crate::script::syntax::line_error::{Expected, FoundText, LineError};
 use crate::script::syntax::parser_expectations::ParseLog;
 use crate::script::syntax::quote;
@@ -95,12 +96,13 @@ fn is_word_separator(letter: char) -> bool {
 /// escaped, as in `because "It is a "stale" read."`.
 pub(crate) fn inner_quote_error(line: &str) -> Option<LineError> {
     let mut reader = Reader::new(line);
-    let keyword = letters(reader.word().text);
+    let typed = letters(reader.word().text);
+    let keyword = Keyword::WORDS.iter().find(|word| letters(word) == typed)?;
     let start = reader.peek().at;
     let quotes = closing_quotes(line[start..].chars().next()?)?;
     let (_, length) = quote::read(&line[start..]).ok()?;
     let (sentence, rest) = line.split_at(start + length);
-    let is_cut_short = ["answer", "because", "goal", "hint", "mark"].contains(&keyword.as_str())
+    let is_cut_short = Keyword::text_argument(keyword) == TextArgument::Sentence
         && rest.contains(quotes)
         && letters(Reader::new(rest).word().text) != "when";
     let (at, _) = sentence.char_indices().next_back().filter(|_| is_cut_short)?;

@@ -1,5 +1,6 @@
 //! Printing and parsing of actions, both generated from one table.
 
+use super::keyword::Verb;
 use super::line_error::{Expected, LineError};
 use super::quote;
 use super::reader::Reader;
@@ -10,38 +11,15 @@ use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::{Action, DialValue, MessageId, Micros, Place, Placed, Span};
 use std::mem;
 
-/// Generates the verb lists, the printer and the parser from one row per action: its verb and its arguments
-/// in order. An action without a row is a compile error.
+/// Generates the printer and the parser from one row per action, with its arguments in order. An action or a
+/// [`Verb`] without a row is a compile error.
 macro_rules! action_lines {
     (
-        $($verb:literal => $action:ident { $($argument:ident),* },)+
+        $($action:ident { $($argument:ident),* },)+
         disk {
             $($disk_verb:literal $(| $alias:literal)? => $disk_action:ident { $($disk_argument:ident),* },)+
         }
     ) => {
-        /// The keywords that can start an action line in a script, such as `crash`.
-        pub(crate) const ACTION_WORDS: &[&str] = &[$($verb,)+ "disk"];
-
-        /// The kind of an action without its arguments, so that a `match` on verbs is checked for
-        /// exhaustiveness.
-        #[derive(Clone, Copy)]
-        #[doc(hidden)]
-        pub enum Verb {
-            $($action,)+
-            Disk,
-        }
-
-        impl Verb {
-            #[doc(hidden)]
-            pub fn of(word: &str) -> Option<Verb> {
-                match word {
-                    $($verb => Some(Verb::$action),)+
-                    "disk" => Some(Verb::Disk),
-                    _ => None,
-                }
-            }
-        }
-
         /// The verbs that can follow `disk S1`.
         const DISK_VERBS: &[&str] = &["set", "remove", $($disk_verb),+];
 
@@ -49,7 +27,7 @@ macro_rules! action_lines {
         #[must_use]
         pub fn print_action(action: &Action) -> String {
             match action {
-                $(Action::$action { $($argument),* } => line($verb, &[$($argument),*]),)+
+                $(Action::$action { $($argument),* } => line(Verb::$action.word(), &[$($argument),*]),)+
                 $(Action::$disk_action { server, $($disk_argument),* } => {
                     disk_line(*server, $disk_verb, &[$($disk_argument),*])
                 })+
@@ -60,10 +38,10 @@ macro_rules! action_lines {
 
         pub(crate) fn parse_action(reader: &mut Reader<'_>) -> Result<Action, LineError> {
             let verb = reader.word();
-            Ok(match verb.text {
-                $($verb => Action::$action { $($argument: Argument::parse(reader)?),* },)+
-                "disk" => parse_disk(reader.server()?, reader)?,
-                _ => return Err(reader.error(verb, Expected::OneOf(ACTION_WORDS))),
+            Ok(match Verb::of(verb.text) {
+                $(Some(Verb::$action) => Action::$action { $($argument: Argument::parse(reader)?),* },)+
+                Some(Verb::Disk) => parse_disk(reader.server()?, reader)?,
+                None => return Err(reader.error(verb, Expected::OneOf(Verb::WORDS))),
             })
         }
 
@@ -80,34 +58,34 @@ macro_rules! action_lines {
 }
 
 action_lines! {
-    "propose" => Propose { server, command },
-    "timeout" => Timeout { server },
-    "crash" => Crash { server },
-    "restart" => Restart { server },
-    "reload" => Reload { server },
-    "reload-all" => ReloadAll {},
-    "drop" => Drop { message },
-    "disconnect" => Disconnect { server },
-    "connect" => Connect { server },
-    "ask" => Ask { client, command },
-    "cut" => Cut { from, to },
-    "heal" => Heal { from, to },
-    "heal-all" => HealAll {},
-    "partition" => Partition { groups },
-    "slow" => SlowLink { from, to, extra },
-    "duplicate" => Duplicate { message },
-    "hold" => Hold { message },
-    "release" => Release { message },
-    "pause" => Pause { server },
-    "resume" => Resume { server },
-    "freeze" => Freeze { server },
-    "thaw" => Thaw { server },
-    "timer" => SetTimer { server, after },
-    "transfer" => Transfer { server, to },
-    "read" => Read { server, key },
-    "ask-read" => AskRead { client, key },
-    "ask-any" => AskAny { client, command },
-    "dial" => Turn { dial },
+    Propose { server, command },
+    Timeout { server },
+    Crash { server },
+    Restart { server },
+    Reload { server },
+    ReloadAll {},
+    Drop { message },
+    Disconnect { server },
+    Connect { server },
+    Ask { client, command },
+    Cut { from, to },
+    Heal { from, to },
+    HealAll {},
+    Partition { groups },
+    SlowLink { from, to, extra },
+    Duplicate { message },
+    Hold { message },
+    Release { message },
+    Pause { server },
+    Resume { server },
+    Freeze { server },
+    Thaw { server },
+    SetTimer { server, after },
+    Transfer { server, to },
+    Read { server, key },
+    AskRead { client, key },
+    AskAny { client, command },
+    Turn { dial },
     disk {
         "wipe" => Wipe {},
         "repair" => Repair {},
@@ -160,7 +138,7 @@ fn line(verb: &str, arguments: &[&dyn Argument]) -> String {
 }
 
 fn disk_line(server: ServerId, verb: &str, arguments: &[&dyn Argument]) -> String {
-    line(&format!("disk {server} {verb}"), arguments)
+    line(&format!("{} {server} {verb}", Verb::Disk), arguments)
 }
 
 /// An action argument that can be printed and parsed.

@@ -1,10 +1,10 @@
 //! The buttons of a playable figure, such as `button "Crash a follower" crash follower`.
 
-use super::action::ACTION_WORDS;
+use super::keyword::{LineWord, Verb};
 use super::line_error::{Expected, LineError};
 use super::quote;
 use super::reader::Reader;
-use super::step::{Step, concat_words};
+use super::step::Step;
 use crate::script::execution::bar::{next_command, two_groups};
 use crate::script::execution::failure::WhyFailed;
 use crate::script::execution::roles::{ServerRole, mention_roles};
@@ -40,7 +40,11 @@ pub enum BarAction {
 const BAR_WORDS: &[&str] = &["write", "read", "crash", "restart", "partition"];
 
 /// The words that can start an action after a label.
-const OPERATION_WORDS: [&str; 1 + ACTION_WORDS.len()] = concat_words(&["write"], ACTION_WORDS);
+const OPERATION_WORDS: [&str; 1 + Verb::WORDS.len()] = {
+    let mut words = ["write"; _];
+    words.split_at_mut(1).1.copy_from_slice(Verb::WORDS);
+    words
+};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Operation {
@@ -191,7 +195,7 @@ impl Operation {
             *reader = ahead;
             return Ok(Operation::Bar(action));
         }
-        if ACTION_WORDS.contains(&verb.text) {
+        if Verb::WORDS.contains(&verb.text) {
             return Step::read(reader).map(Operation::Step);
         }
         if verb.text != BarAction::Write.name() {
@@ -217,7 +221,7 @@ impl Operation {
 
 impl fmt::Display for Button {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut start = String::from("button");
+        let mut start = LineWord::Button.to_string();
         if let Some(label) = &self.label {
             start.push(' ');
             quote::write(label, &mut start);

@@ -1,15 +1,15 @@
 //! The `Script` and `Line` types, with their parsing and printing.
 
-use super::action::ACTION_WORDS;
 use super::action::read_place;
 use super::button::Button;
 use super::condition::Condition;
+use super::keyword::{Keyword, LineWord, Verb};
 use super::line_error::{Expected, LineError};
 use super::quote;
 use super::reader::{Reader, Word, is_fence};
 use super::record_format::ScriptError;
-use super::setup::{SETUP_KEYWORD, parse_settings, print_settings};
-use super::step::{STEP_WORDS, Step, concat_words};
+use super::setup::{parse_settings, print_settings};
+use super::step::Step;
 use super::subject::Subject;
 use crate::script::corrections::lenient;
 use crate::script::corrections::pasted::strip_paste_artifacts;
@@ -100,30 +100,6 @@ pub struct Header {
     /// Whether the line specifies `engine=`. A script without it runs on any engine version.
     pub for_engine: bool,
 }
-
-/// The keyword of an answer that is evaluated against the run.
-const ANSWER_KEYWORD: &str = "answer";
-
-/// The keyword of the feedback on a wrong answer.
-const REASON_KEYWORD: &str = "because";
-
-/// The keywords that start a line other than a step.
-const OTHER_WORDS: [&str; 11] = [
-    SETUP_KEYWORD,
-    ANSWER_KEYWORD,
-    REASON_KEYWORD,
-    "show",
-    "goal",
-    "hint",
-    "forbid",
-    "button",
-    "press",
-    "hide",
-    "any-order",
-];
-
-/// All keywords that can start a line.
-const LINE_WORDS: [&str; STEP_WORDS.len() + OTHER_WORDS.len()] = concat_words(&STEP_WORDS, &OTHER_WORDS);
 
 /// Returns the setup of a script without a setup line.
 fn default_setup() -> Setup {
@@ -258,60 +234,42 @@ impl Line {
                 return Ok(Line::Comment(read_free_text(reader)?));
             }
             ">" | "?" | "!" | "+" | "-" => return Line::read_narration(reader),
-            SETUP_KEYWORD => Line::Setup(Header::read(reader)?),
-            ANSWER_KEYWORD => {
-                reader.word();
-                let (text, when) = read_text_and_condition(reader)?;
-                Line::Guess { text, when }
+            place if place.starts_with('@') => {
+                Line::Step { place: Some(read_place(reader)?), step: Step::read(reader)? }
             }
-            "goal" => {
-                reader.word();
-                let (text, first) = read_text_and_condition(reader)?;
-                Line::Goal { text, when: first.read_sequence(reader)? }
-            }
-            "button" => {
-                reader.word();
-                Line::Button(Button::read(reader)?)
-            }
-            "press" => {
-                reader.word();
-                Line::Step { place: None, step: Step::Press(reader.text()?) }
-            }
-            "hide" => {
-                reader.word();
-                Line::Hide(Concept::read_all(reader)?)
-            }
-            "any-order" => {
-                reader.word();
-                Line::AnyOrder
-            }
-            "forbid" => {
-                reader.word();
-                Line::Forbid(read_action_words(reader)?)
-            }
-            "hint" => {
-                reader.word();
-                Line::Hint(reader.text()?)
-            }
-            REASON_KEYWORD => {
-                reader.word();
-                Line::Reason(reader.text()?)
-            }
-            "show" => {
-                reader.word();
-                Line::Show(Subject::read_all(reader)?)
-            }
-            _ => {
-                let place = if word.text.starts_with('@') { Some(read_place(reader)?) } else { None };
-                if place.is_none() && !STEP_WORDS.contains(&word.text) {
-                    return Err(reader.error(word, Expected::OneOf(&LINE_WORDS)));
+            text => match Keyword::of(text) {
+                Some(Keyword::Line(keyword)) => Line::read_keyword_line(keyword, reader)?,
+                Some(Keyword::Step(_) | Keyword::Action(_)) => {
+                    Line::Step { place: None, step: Step::read(reader)? }
                 }
-                let step = Step::read(reader)?;
-                Line::Step { place, step }
-            }
+                None => return Err(reader.error(word, Expected::OneOf(Keyword::WORDS))),
+            },
         };
         reader.end()?;
         Ok(parsed)
+    }
+
+    fn read_keyword_line(keyword: LineWord, reader: &mut Reader<'_>) -> Result<Line, LineError> {
+        reader.word();
+        Ok(match keyword {
+            LineWord::Setup => Line::Setup(Header::read(reader)?),
+            LineWord::Answer => {
+                let (text, when) = read_text_and_condition(reader)?;
+                Line::Guess { text, when }
+            }
+            LineWord::Because => Line::Reason(reader.text()?),
+            LineWord::Show => Line::Show(Subject::read_all(reader)?),
+            LineWord::Goal => {
+                let (text, first) = read_text_and_condition(reader)?;
+                Line::Goal { text, when: first.read_sequence(reader)? }
+            }
+            LineWord::Hint => Line::Hint(reader.text()?),
+            LineWord::Forbid => Line::Forbid(read_action_words(reader)?),
+            LineWord::Button => Line::Button(Button::read(reader)?),
+            LineWord::Press => Line::Step { place: None, step: Step::Press(reader.text()?) },
+            LineWord::Hide => Line::Hide(Concept::read_all(reader)?),
+            LineWord::AnyOrder => Line::AnyOrder,
+        })
     }
 
     /// Returns whether the line is text for the reader: a note, a prompt, or part of a question.
@@ -400,10 +358,10 @@ fn read_text_and_condition(reader: &mut Reader<'_>) -> Result<(String, Condition
 fn read_action_words(reader: &mut Reader<'_>) -> Result<Vec<&'static str>, LineError> {
     let mut words = Vec::new();
     loop {
-        reader.note_expected(Expected::OneOf(ACTION_WORDS));
+        reader.note_expected(Expected::OneOf(Verb::WORDS));
         let word = reader.word();
-        let known = ACTION_WORDS.iter().find(|known| **known == word.text);
-        words.push(*known.ok_or_else(|| reader.error(word, Expected::OneOf(ACTION_WORDS)))?);
+        let known = Verb::WORDS.iter().find(|known| **known == word.text);
+        words.push(*known.ok_or_else(|| reader.error(word, Expected::OneOf(Verb::WORDS)))?);
         if reader.at_end() {
             return Ok(words);
         }
@@ -421,7 +379,6 @@ fn read_free_text(reader: &mut Reader<'_>) -> Result<String, LineError> {
 
 impl Header {
     fn read(reader: &mut Reader<'_>) -> Result<Header, LineError> {
-        reader.word();
         let mut setup = default_setup();
         let named = parse_settings(reader, &mut setup)?;
         Ok(Header { setup, for_engine: named.contains(&"engine") })
@@ -447,22 +404,22 @@ impl fmt::Display for Line {
             Line::Question(text) => write_prefixed(f, "?", text),
             Line::Answer { right: true, text } => write_prefixed(f, "+", text),
             Line::Answer { right: false, text } => write_prefixed(f, "-", text),
-            Line::Guess { text, when } => write!(f, "{ANSWER_KEYWORD} {} when {when}", quoted(text)),
-            Line::Goal { text, when } => write!(f, "goal {} when {when}", quoted(text)),
-            Line::Forbid(words) => write!(f, "forbid {}", words.join(" ")),
-            Line::Hint(text) => write!(f, "hint {}", quoted(text)),
+            Line::Guess { text, when } => write!(f, "{} {} when {when}", LineWord::Answer, quoted(text)),
+            Line::Goal { text, when } => write!(f, "{} {} when {when}", LineWord::Goal, quoted(text)),
+            Line::Forbid(words) => write!(f, "{} {}", LineWord::Forbid, words.join(" ")),
+            Line::Hint(text) => write!(f, "{} {}", LineWord::Hint, quoted(text)),
             Line::Step { place: None, step } => write!(f, "{step}"),
             Line::Step { place: Some(place), step } => write!(f, "{place} {step}"),
             Line::Prompt(text) => write_prefixed(f, "!", text),
-            Line::Reason(text) => write!(f, "{REASON_KEYWORD} {}", quoted(text)),
+            Line::Reason(text) => write!(f, "{} {}", LineWord::Because, quoted(text)),
             Line::Button(button) => button.fmt(f),
-            Line::AnyOrder => f.write_str("any-order"),
+            Line::AnyOrder => LineWord::AnyOrder.fmt(f),
             Line::Hide(concepts) => {
-                f.write_str("hide")?;
+                LineWord::Hide.fmt(f)?;
                 concepts.iter().try_for_each(|concept| write!(f, " {}", concept.name()))
             }
             Line::Show(subjects) => {
-                f.write_str("show")?;
+                LineWord::Show.fmt(f)?;
                 subjects.iter().try_for_each(|subject| write!(f, " {subject}"))
             }
         }

@@ -1,8 +1,9 @@
 //! The executable steps of a script (actions, waits and expectations), with their parsing and printing.
 
-use super::action::{ACTION_WORDS, parse_action, print_action};
+use super::action::{parse_action, print_action};
 use super::condition::Condition;
 use super::entries::{DiskState, set_disk_actions};
+use super::keyword::{Keyword, LineWord, STEP_WORDS, StepWord, Verb};
 use super::line_error::{Expected, LineError};
 use super::message::{MessageName, Pattern};
 use super::quote;
@@ -101,43 +102,19 @@ pub enum MessageVerb {
 /// Timeout of a `wait` or `elect` step without `within`: 10 s of virtual time.
 pub const DEFAULT_WAIT_TIMEOUT: Micros = Micros::from_millis(10_000);
 
-const NON_ACTION_WORDS: [&str; 4] = ["elect", "wait", "mark", "expect"];
-
-/// All words that can start a step.
-pub(crate) const STEP_WORDS: [&str; NON_ACTION_WORDS.len() + ACTION_WORDS.len()] =
-    concat_words(&NON_ACTION_WORDS, ACTION_WORDS);
-
-/// Concatenates two lists of keywords, whose total length is `N`.
-pub(crate) const fn concat_words<const N: usize>(
-    first: &[&'static str],
-    second: &[&'static str],
-) -> [&'static str; N] {
-    let mut words = [""; N];
-    let mut index = 0;
-    while index < N {
-        words[index] = if index < first.len() { first[index] } else { second[index - first.len()] };
-        index += 1;
-    }
-    words
-}
-
 const EVENTS: &[&str] = &["sent", "delivered", "lost", "timeout", "durable", "applied"];
 
 impl MessageVerb {
-    const ALL: [(MessageVerb, &'static str); 4] = [
-        (MessageVerb::Drop, "drop"),
-        (MessageVerb::Duplicate, "duplicate"),
-        (MessageVerb::Hold, "hold"),
-        (MessageVerb::Release, "release"),
-    ];
+    pub(crate) const ALL: [MessageVerb; 4] =
+        [MessageVerb::Drop, MessageVerb::Duplicate, MessageVerb::Hold, MessageVerb::Release];
 
-    /// Returns the keywords of all message verbs.
-    pub(crate) fn names() -> impl Iterator<Item = &'static str> {
-        MessageVerb::ALL.iter().map(|(_, name)| *name)
-    }
-
-    fn name(self) -> &'static str {
-        MessageVerb::ALL.iter().find(|(verb, _)| *verb == self).map_or("", |(_, name)| name)
+    pub(crate) fn verb(self) -> Verb {
+        match self {
+            MessageVerb::Drop => Verb::Drop,
+            MessageVerb::Duplicate => Verb::Duplicate,
+            MessageVerb::Hold => Verb::Hold,
+            MessageVerb::Release => Verb::Release,
+        }
     }
 
     /// Returns the action that applies this operation to `message`.
@@ -156,16 +133,18 @@ impl Step {
     pub(crate) fn read(reader: &mut Reader<'_>) -> Result<Step, LineError> {
         let start = *reader;
         let word = reader.word();
-        match word.text {
-            "elect" => Ok(Step::Elect { server: reader.server()?, within: read_timeout(reader)? }),
-            "wait" => Wait::read(reader).map(Step::Wait),
-            "mark" => reader.text().map(Step::Mark),
-            "expect" => Condition::read(reader).map(Step::Expect),
-            verb if ACTION_WORDS.contains(&verb) => {
+        match Keyword::of(word.text) {
+            Some(Keyword::Step(keyword)) => Ok(match keyword {
+                StepWord::Elect => Step::Elect { server: reader.server()?, within: read_timeout(reader)? },
+                StepWord::Wait => Step::Wait(Wait::read(reader)?),
+                StepWord::Mark => Step::Mark(reader.text()?),
+                StepWord::Expect => Step::Expect(Condition::read(reader)?),
+            }),
+            Some(Keyword::Action(_)) => {
                 *reader = start;
                 ActionByRole::read_with(reader, Step::read_action)
             }
-            _ => Err(reader.error(word, Expected::OneOf(&STEP_WORDS))),
+            Some(Keyword::Line(_)) | None => Err(reader.error(word, Expected::OneOf(STEP_WORDS))),
         }
     }
 
@@ -196,21 +175,16 @@ impl Step {
 
     fn read_action(reader: &mut Reader<'_>) -> Result<Step, LineError> {
         let start = *reader;
-        match reader.word().text {
-            "disk" => {
-                let server = reader.server()?;
-                if reader.take("holds") {
-                    return Ok(Step::Holds(server, DiskState::read(reader)?));
-                }
+        let word = reader.word().text;
+        if word == Verb::Disk.word() {
+            let server = reader.server()?;
+            if reader.take("holds") {
+                return Ok(Step::Holds(server, DiskState::read(reader)?));
             }
-            verb => {
-                let on_message = MessageVerb::ALL.iter().find(|(_, name)| *name == verb);
-                if let Some((verb, _)) = on_message
-                    && !is_message_id(reader.peek().text)
-                {
-                    return Ok(Step::OnMessage(*verb, MessageName::read(reader)?));
-                }
-            }
+        } else if let Some(verb) = MessageVerb::ALL.into_iter().find(|it| it.verb().word() == word)
+            && !is_message_id(reader.peek().text)
+        {
+            return Ok(Step::OnMessage(verb, MessageName::read(reader)?));
         }
         *reader = start;
         parse_action(reader).map(Step::Act)
@@ -265,14 +239,14 @@ impl fmt::Display for Step {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Step::Act(action) => f.write_str(&print_action(action)),
-            Step::OnMessage(verb, name) => write!(f, "{} {name}", verb.name()),
-            Step::Holds(server, state) => write!(f, "disk {server} holds {state}"),
-            Step::Elect { server, within } => write!(f, "elect {server}{}", Within(*within)),
-            Step::Wait(wait) => write!(f, "wait {wait}"),
-            Step::Mark(name) => write!(f, "mark {}", quote::Text(name)),
-            Step::Expect(condition) => write!(f, "expect {condition}"),
+            Step::OnMessage(verb, name) => write!(f, "{} {name}", verb.verb()),
+            Step::Holds(server, state) => write!(f, "{} {server} holds {state}", Verb::Disk),
+            Step::Elect { server, within } => write!(f, "{} {server}{}", StepWord::Elect, Within(*within)),
+            Step::Wait(wait) => write!(f, "{} {wait}", StepWord::Wait),
+            Step::Mark(name) => write!(f, "{} {}", StepWord::Mark, quote::Text(name)),
+            Step::Expect(condition) => write!(f, "{} {condition}", StepWord::Expect),
             Step::ByRole(action) => action.fmt(f),
-            Step::Press(name) => write!(f, "press {}", quote::Text(name)),
+            Step::Press(name) => write!(f, "{} {}", LineWord::Press, quote::Text(name)),
         }
     }
 }
