@@ -22,6 +22,9 @@ pub const MAX_SEED: u64 = (1 << 53) - 1;
 /// Maximum number of servers in a cluster on the page.
 pub const MAX_SERVERS: u8 = 9;
 
+/// Length in characters above which web servers reject a URL, and mail and chat programs truncate it.
+pub const MAX_URL_CHARS: usize = 8_000;
+
 /// Maximum start time for the `at` parameter: one hour of virtual time.
 pub const MAX_AT: Micros = Micros::from_millis(3_600_000);
 

@@ -80,7 +80,7 @@ impl Part for Header {
                     { continue_button().view(on) }
                 }
                 if let Some(playing) = self.introduction {
-                    { play_pause_button("quiet bare play-pause", playing, on) }
+                    { play_pause_button("quiet bare", playing, on) }
                     { Button::new(SKIP, Msg::EndIntroduction).view(on) }
                 } else {
                     if self.modified {

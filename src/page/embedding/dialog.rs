@@ -16,9 +16,6 @@ use raftglass_view::embedding::embed_code::{EmbeddedContent, Embedding, Form, Si
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
-/// URL length in characters above which some hosts truncate URLs.
-const LONG_URL_CHARS: usize = 8_000;
-
 #[derive(Default)]
 pub struct EmbeddingTool {
     /// The current options; `None` while the dialog is closed.
@@ -49,7 +46,7 @@ impl EmbeddingTool {
         // The single file has no `embed.js` beside it, and makes no requests, not even for a preview.
         let is_single_file = single_file::is_active();
         // Web servers reject a long URL, also for the preview. The element passes its script in another way.
-        let is_long = address.len() > LONG_URL_CHARS;
+        let is_long = address.len() > raftglass_embed::MAX_URL_CHARS;
         let mut contents = vec![(EmbeddedContent::Cluster, text::CLUSTER), (EmbeddedContent::Run, text::RUN)];
         contents.extend(settings.source.has_script().then_some((EmbeddedContent::Script, text::SCRIPT)));
         let mut forms =

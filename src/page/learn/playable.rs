@@ -52,7 +52,7 @@ impl Part for FigureBar {
                     { for view.buttons.iter().enumerate().map(|(index, button)| self.button(index, button)) }
                 </div>
                 <div class="figure-controls">
-                    { play_pause_button("quiet bare pause play-pause", view.is_playing, on) }
+                    { play_pause_button("quiet bare pause", view.is_playing, on) }
                     { icon_button(start_class, challenges::START_AGAIN, icons::NEW_RUN, None, on, start_again().into()) }
                     { icon_button("quiet bare", lessons::LEAVE, icons::CLOSE, None, on, TaskMsg::Close.into()) }
                 </div>

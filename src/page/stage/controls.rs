@@ -33,7 +33,7 @@ impl Part for Controls {
         });
         html! {
             <div class="transport" role="group" aria-label={text::TIME_CONTROLS}>
-                { play_pause_button("play play-pause", playback.playing, on) }
+                { play_pause_button("play", playback.playing, on) }
                 { icon_button("step", text::stage::narration::STEP_ON, icons::STEP, Some(text::STEP_SHORT), on, Msg::StepToNarration) }
                 { icon_button("quiet bare one", text::STEP, icons::EVENT, None, on, Msg::Step) }
                 if *stands_still {
@@ -58,7 +58,7 @@ impl Part for Controls {
     }
 }
 
-/// Renders *Play* or *Pause*. `class` must include `play-pause`, or the second half of a double click is discarded.
+/// Renders *Play* or *Pause*.
 pub fn play_pause_button(class: &'static str, playing: bool, on: &Callback<Msg>) -> Html {
     let (name, icon) = if playing { (text::PAUSE, icons::PAUSE) } else { (text::PLAY, icons::PLAY) };
     icon_button(class, name, icon, None, on, Msg::PlayPause)

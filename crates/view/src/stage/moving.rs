@@ -67,8 +67,8 @@ pub fn cargo(message: &Message) -> Option<Cargo> {
 /// Abbreviates a command. A short word says more than its key does, so it stands alone if both do not fit.
 fn carried_command(payload: &raftglass_raft::Payload) -> String {
     let whole = short_form(payload);
-    let command = fitted_command(&whole, CARGO_WIDTH);
-    match fitted_command(&whole, "x=".len() + CARGO_WIDTH + 1).strip_prefix("x=") {
+    let command = fitted_command(payload, &whole, CARGO_WIDTH);
+    match fitted_command(payload, &whole, "x=".len() + CARGO_WIDTH + 1).strip_prefix("x=") {
         Some(word) if command.ends_with('…') => word.to_owned(),
         _ => command,
     }

@@ -289,23 +289,23 @@ impl OpenRun {
     /// Renders a dock, unless it is empty. The logs are on the stage, so a dock with them in front is closed.
     fn dock(&self, dock: Dock, options: &Options, loading: Loading) -> Html {
         let arranges = self.arranging_dock(options) == Some(dock);
-        let front = match self.layout.front(dock) {
-            Some(front) => front,
-            None if arranges => Panel::Logs,
-            None => return Html::default(),
-        };
-        let class =
-            format!("dock {} shows-{}", if dock == Dock::Side { "side" } else { "bottom" }, front.name());
+        let front = self.layout.front(dock);
+        if front.is_none() && !arranges {
+            return Html::default();
+        }
+        let open = front.filter(|panel| *panel != Panel::Logs);
+        let side = if dock == Dock::Side { "side" } else { "bottom" };
+        let class = format!("dock {side} shows-{}", open.map_or("logs", Panel::name));
         html! {
-            <aside {class} aria-label={if front == Panel::Logs { text::PANELS } else { front.title() }}>
-                if let Some(panels) = lazy::loaded().panels.filter(|_| front != Panel::Logs) {
+            <aside {class} aria-label={open.map_or(text::PANELS, Panel::title)}>
+                if let (Some(panels), Some(_)) = (lazy::loaded().panels, open) {
                     { (panels.resize_handle)(self.layout, dock, &self.on) }
                 }
                 { part(Tabs { layout: self.layout, dock, arranges, on: self.on.clone() }) }
-                { match front {
-                    Panel::Logs => Html::default(),
-                    _ if self.level < Level::Panels => loading.panel(&self.on),
-                    _ => self.slot(Slot::Panel(front)),
+                { match open {
+                    None => Html::default(),
+                    Some(_) if self.level < Level::Panels => loading.panel(&self.on),
+                    Some(panel) => self.slot(Slot::Panel(panel)),
                 } }
             </aside>
         }

@@ -3,7 +3,7 @@
 //! *Answer* turns into *Next question*, and *Partition the network* into its repair. A button that stays the same,
 //! such as *Step*, gets every click, and so does the switch between *Play* and *Pause*.
 
-use super::key_press::{is_in, target};
+use super::key_press::target;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -17,9 +17,8 @@ const DOUBLE_TAP_MS: f64 = 300.0;
 /// A click that the page has received.
 struct Click {
     event: MouseEvent,
-    /// The name that the clicked button had then; `None` if there was no button.
-    name: Option<String>,
-    is_play_pause: bool,
+    /// The [`action`] that the clicked button had then; `None` if there was no button.
+    action: Option<String>,
 }
 
 /// Registers the listeners that discard such clicks before any control receives them.
@@ -46,11 +45,7 @@ pub fn guard() -> Option<[EventListener; 2]> {
             previous = None;
             return;
         }
-        previous = Some(Click {
-            event: event.clone(),
-            name: button.as_ref().and_then(name),
-            is_play_pause: button.as_ref().is_some_and(is_play_pause),
-        });
+        previous = Some(Click { event: event.clone(), action: button.as_ref().and_then(action) });
     });
     Some([pointer_down, click])
 }
@@ -64,17 +59,16 @@ impl Click {
     fn has_revealed(&self, button: &Element) -> bool {
         let bounds = button.get_bounding_client_rect();
         let (x, y) = (f64::from(self.event.client_x()), f64::from(self.event.client_y()));
-        name(button) != self.name
-            && !(self.is_play_pause && is_play_pause(button))
+        action(button) != self.action
             && (bounds.left()..bounds.right()).contains(&x)
             && (bounds.top()..bounds.bottom()).contains(&y)
     }
 }
 
-fn name(button: &Element) -> Option<String> {
-    button.get_attribute("aria-label").or_else(|| button.text_content())
-}
-
-fn is_play_pause(button: &Element) -> bool {
-    is_in(button, ".play-pause")
+/// Identifies a button by its `data-action`, which stays when its label changes, or else by the name that the user sees.
+fn action(button: &Element) -> Option<String> {
+    ["data-action", "aria-label"]
+        .into_iter()
+        .find_map(|name| button.get_attribute(name))
+        .or_else(|| button.text_content())
 }

@@ -87,8 +87,10 @@ pub fn icon_button(
     if exits::is_disabled(&msg) {
         return Html::default();
     }
+    // *Play* and *Pause* are one action, so that a double click presses both.
+    let action = matches!(msg, Msg::PlayPause).then_some("play-pause");
     html! {
-        <button type="button" {class} aria-label={name} title={name} onclick={on_click(on, msg)}>
+        <button type="button" {class} aria-label={name} title={name} data-action={action} onclick={on_click(on, msg)}>
             { icon(icon_path) }
             if let Some(label) = label {
                 <span>{ label }</span>

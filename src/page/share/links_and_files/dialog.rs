@@ -13,9 +13,6 @@ use raftglass_text::{self as text, Label};
 use web_sys::HtmlInputElement;
 use yew::{Callback, FocusEvent, Html, TargetCast as _, html};
 
-/// Link length in characters above which mail and chat programs truncate links.
-const LONG_LINK_CHARS: usize = 8_000;
-
 /// Renders the share dialog with a progress bar, while the run is being exported.
 pub fn progress_view((done, total): (u64, u64), on: &Callback<Msg>) -> Html {
     html! {
@@ -32,7 +29,7 @@ pub fn ready(share: &Share, ready: &Ready, on: &Callback<Msg>) -> Html {
     let (field, copied) = (&share.field, share.copied);
     let Ready { run, link, too_large, .. } = ready;
     let length = link.chars().count();
-    let long = length > LONG_LINK_CHARS;
+    let long = length > raftglass_embed::MAX_URL_CHARS;
     let end = run.branches.first().map_or(0, |branch| branch.end.at.0);
     let is_local = url::is_local();
     let (copy_class, page_class, save_class) = match (is_local, long) {

@@ -23,12 +23,39 @@ struct Limits {
 const WIDE: Limits = Limits { max_size: 96, min_uncropped_size: 36, padding: 48 };
 const NARROW: Limits = Limits { max_size: 56, min_uncropped_size: 20, padding: 12 };
 
+/// A length as a percentage of the size, with its minimum and maximum.
+struct Proportion(i32, i32, i32);
+
+impl Proportion {
+    fn of(self, size: i32) -> i32 {
+        let Proportion(percent, min, max) = self;
+        ((size * percent + 50) / 100).max(min).min(max)
+    }
+}
+
+const WIDE_LABEL: Proportion = Proportion(26, 14, 22);
+const WIDE_GAP: Proportion = Proportion(11, GAP, 10);
+const WIDE_RADIUS: Proportion = Proportion(42, 17, 36);
+const WIDE_GUTTER: Proportion = Proportion(125, 72, 112);
+const WIDE_EMPTY_GUTTER: Proportion = Proportion(50, 0, 32);
+const WIDE_COMMAND_FONT: Proportion = Proportion(28, 12, 24);
+const WIDE_TERM_FONT: Proportion = Proportion(41, 15, i32::MAX);
+const WIDE_COMMAND_COLUMN: Proportion = Proportion(125, 0, i32::MAX);
+
+/// The room for the longest word beside a server, in ems.
+const DISCONNECTED_EMS: f64 = 8.6;
+const CANDIDATE_EMS: f64 = 7.2;
+const CRASHED_EMS: f64 = 5.8;
+
 /// More columns than any screen shows. The limit keeps their width within an `i32`.
 const MAX_COLUMNS: u64 = 1_000;
 
 /// The size below which a low stage cuts off the last rows, so that the others stay legible.
 const MIN_SIZE: i32 = 20;
 
+const NARROW_GUTTER: i32 = 56;
+const NARROW_RADIUS: i32 = 16;
+const NARROW_FONT: i32 = 12;
 /// The height of a line under a narrow row.
 const NARROW_LINE: i32 = 16;
 /// The room below the last row for the signs of a reason.
@@ -87,21 +114,19 @@ impl Layout {
 
     /// Lays out rows with words on both sides, for cells and gaps of `size` together.
     fn wide(plan: Plan, size: i32) -> Layout {
-        let share = |percent: i32| (size * percent + 50) / 100;
-        let (label, gap) = (share(26).clamp(14, 22), share(11).clamp(GAP, 10));
-        let radius = share(42).clamp(17, 36).min(size / 2 - 1);
-        let gutter = if plan.has_gutter { share(125).clamp(72, 112) } else { share(50).min(32) };
-        // The room for "disconnected", for "candidate" or for "crashed", in ems.
+        let (label, gap) = (WIDE_LABEL.of(size), WIDE_GAP.of(size));
+        let radius = WIDE_RADIUS.of(size).min(size / 2 - 1);
+        let gutter = if plan.has_gutter { WIDE_GUTTER } else { WIDE_EMPTY_GUTTER }.of(size);
         let words = match plan {
-            Plan { has_cut_off: true, .. } => 8.6,
-            Plan { has_gutter: true, .. } => 7.2,
-            _ => 5.8,
+            Plan { has_cut_off: true, .. } => DISCONNECTED_EMS,
+            Plan { has_gutter: true, .. } => CANDIDATE_EMS,
+            _ => CRASHED_EMS,
         };
         let layout = Layout {
             plan,
             is_narrow: false,
             label,
-            entry_font: if plan.letters.is_some() { share(28).clamp(12, 24) } else { share(41).max(15) },
+            entry_font: if plan.letters.is_some() { WIDE_COMMAND_FONT } else { WIDE_TERM_FONT }.of(size),
             radius,
             left: 0,
             head: gutter + radius,
@@ -109,7 +134,7 @@ impl Layout {
             top: 2 * label,
             columns: plan.columns.min(MAX_COLUMNS),
             // A cell with a command has its term above it, as a word and a number.
-            column: if plan.letters.is_some() { share(125) } else { size },
+            column: if plan.letters.is_some() { WIDE_COMMAND_COLUMN.of(size) } else { size },
             row: size + 2 + if plan.has_lane { label * 11 / 10 } else { 0 },
             gap,
             cell_height: size - gap,
@@ -122,12 +147,16 @@ impl Layout {
         let (top, lines) = (24, NARROW_LINE + 2 + if plan.has_lane { NARROW_LINE + 4 } else { 0 });
         let room = (height - top - plan.signs_height()) / plan.rows;
         let cell_height = (room - lines).min((size - GAP).max(32)).max(MIN_SIZE);
-        let (gutter, radius) = (if plan.has_gutter { 56 } else { 0 }, 16);
+        let (gutter, radius) = (if plan.has_gutter { NARROW_GUTTER } else { 0 }, NARROW_RADIUS);
         let layout = Layout {
             plan,
             is_narrow: true,
-            label: 12,
-            entry_font: if plan.letters.is_some() { 12 } else { (cell_height.min(size) * 46 / 100).max(15) },
+            label: NARROW_FONT,
+            entry_font: if plan.letters.is_some() {
+                NARROW_FONT
+            } else {
+                (cell_height.min(size) * 46 / 100).max(15)
+            },
             radius,
             left: 0,
             head: gutter + radius,

@@ -64,8 +64,12 @@ impl Cell {
             return 0;
         }
         let head = self.head_width(entry.term) as i32;
-        let command =
-            label_in_cell(short_form(&entry.payload), self.letters_beside(head), &KeyForms::default());
+        let command = label_in_cell(
+            &entry.payload,
+            short_form(&entry.payload),
+            self.letters_beside(head),
+            &KeyForms::default(),
+        );
         if command.is_empty() { 0 } else { head }
     }
 
@@ -184,7 +188,7 @@ fn draw(
             cell.term_label(entry.term, head),
         ));
     }
-    let command = label_in_cell(short_form(&entry.payload), cell.letters_beside(head), keys);
+    let command = label_in_cell(&entry.payload, short_form(&entry.payload), cell.letters_beside(head), keys);
     if !cell.has_only_term && !command.is_empty() {
         let class = if command.starts_with('“') { "entry-command no-effect" } else { "entry-command" };
         shapes.push(Shape::words(class, (head + width) / 2, baseline(height / 2), command));

@@ -20,15 +20,19 @@ pub type ShortForm<'a> = &'a dyn Fn(&Payload) -> String;
 pub fn letters(payload: &Payload) -> usize {
     let command = short_form(payload);
     // In a wide font, the estimate's error adds up to a character.
-    command_width(&command) + usize::from(command.len() > 6)
+    noop_width(payload, &command).unwrap_or_else(|| command_width(&command)) + usize::from(command.len() > 6)
+}
+
+/// Returns the width of `label` in digits if `payload` is a no-op, whose label is not bold and has a narrow hyphen.
+fn noop_width(payload: &Payload, label: &str) -> Option<usize> {
+    match payload {
+        Payload::Noop => Some(command_width(label) - usize::from(label.contains('-'))),
+        Payload::Command(_) => None,
+    }
 }
 
 /// Estimates the width of a command in digits. The widest letters count one and a half.
 fn command_width(command: &str) -> usize {
-    // It is not bold, and its hyphen is narrow.
-    if command == "no-op" {
-        return 4;
-    }
     let wide_letters = command.chars().filter(|letter| matches!(letter, 'm' | 'w' | 'A'..='Z' | '…' | '→'));
     text::display_width(command) + wide_letters.count() / 2
 }
@@ -39,9 +43,12 @@ fn fits(command: &str, max_width: usize) -> bool {
     command.len() / 4 <= max_width && command_width(command) <= max_width
 }
 
-/// Abbreviates the [short form](short_form) of a command to the width of `max_width` digits.
+/// Abbreviates `command`, the [short form](short_form) of `payload`, to the width of `max_width` digits.
 #[must_use]
-pub fn fitted_command(command: &str, max_width: usize) -> String {
+pub fn fitted_command(payload: &Payload, command: &str, max_width: usize) -> String {
+    if noop_width(payload, command).is_some_and(|width| width <= max_width) {
+        return command.to_owned();
+    }
     let mut forms = (1..=max_width + 1).rev().map(|length| text::cut_to_width(command.to_owned(), length));
     forms.find(|command| fits(command, max_width)).unwrap_or_default()
 }
@@ -136,11 +143,11 @@ fn fit_write(key: &str, value: &str, max_width: usize) -> (KeyPart, String) {
 }
 
 /// Like [`fitted_command`], but a write is shortened by [`fit_write`], with the table's abbreviation of its key.
-pub(super) fn label_in_cell(whole: String, max_width: usize, keys: &KeyForms) -> String {
+pub(super) fn label_in_cell(payload: &Payload, whole: String, max_width: usize, keys: &KeyForms) -> String {
     if fits(&whole, max_width) {
         return whole;
     }
-    let Some((key, value)) = key_and_value(&whole) else { return fitted_command(&whole, max_width) };
+    let Some((key, value)) = key_and_value(&whole) else { return fitted_command(payload, &whole, max_width) };
     let (mut part, value) = fit_write(key, value, max_width);
     if let (KeyPart::Letters(own), Some(shared)) = (part, keys.letters(key)) {
         part = KeyPart::Letters(own.min(shared));
