@@ -21,7 +21,7 @@ fn entry(index: u64, term: u64) -> EntryId {
 fn sentence(first_index: i64, fault: &Fault) -> String {
     let mut trace = Trace::default();
     trace.index_offset = 1 - first_index;
-    traces::fault(&trace, fault).sentence
+    traces::fault(&trace, fault, traces::Locator::Line).sentence
 }
 
 /// Asserts that the sentence contains `expected` in every numbering. `#1` to `#9` in `expected` stand for the

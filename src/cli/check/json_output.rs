@@ -27,7 +27,8 @@ pub(super) fn format(trace: &Trace, judged: &[(&Test, Judgement)]) -> JsonObject
 fn format_test(trace: &Trace, test: &Test, judgement: &Judgement) -> JsonObject {
     let at = |line: usize| JsonObject::default().with("line", line);
     let fault = |(event, fault): (usize, &Fault)| {
-        let Sentence { sentence, section } = text::finding(trace, test, &test.events[event], fault);
+        let Sentence { sentence, section } =
+            text::finding(trace, test, &test.events[event], fault, text::Locator::Line);
         let object = at(line_of(test, event)).with("kind", fault.place().name()).with("section", section);
         object.with("text", sentence).with("harmless", test.is_harmless(judgement, fault))
     };
@@ -38,7 +39,8 @@ fn format_test(trace: &Trace, test: &Test, judgement: &Judgement) -> JsonObject 
     let message =
         |message: &FailureMessage| at(message.line).with("text", text::failure_message(trace, message));
     let messages: Vec<_> = test.failure_messages.iter().map(message).collect();
-    let cause = text::cause(trace, test, judgement).map(|(line, text)| at(line).with("text", text));
+    let cause = text::cause(trace, test, judgement, text::Locator::Line)
+        .map(|(line, text)| at(line).with("text", text));
     JsonObject::default()
         .with("name", &test.name)
         .with("events", test.events.len())
@@ -46,7 +48,7 @@ fn format_test(trace: &Trace, test: &Test, judgement: &Judgement) -> JsonObject 
         .with("unsure", judgement.unsure)
         .with("judged", judgement.judged)
         .with_list("also", judgement.faults().filter(|(event, _)| Some(*event) != judgement.first).map(fault))
-        .with("notJudged", text::not_judged(trace, test, judgement))
+        .with("notJudged", text::not_judged(trace, test, judgement, text::Locator::Line))
         .with_some("cause", cause)
         .with_some("hangs", (!hangs.is_empty()).then_some(hangs))
         .with("outcome", test.outcome(judgement).name())

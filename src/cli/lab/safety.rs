@@ -16,6 +16,7 @@ use raftglass_lab::schedules::{
 use raftglass_lab::{Assessment, Gap, Programs};
 use raftglass_text::cli::too_long;
 use raftglass_text::lab::{self as text, Findings};
+use raftglass_text::traces::Locator;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// Name of the file to which the reported schedule is written.
@@ -154,7 +155,7 @@ fn describe(
 ) -> RunResult {
     let Recorded { run, recording, .. } = recorded;
     let time = run.records.last().map(|record| record.time).unwrap_or_default();
-    let mut findings = Findings::of_schedule(run, assessment, args.policy());
+    let mut findings = Findings::of_schedule(run, assessment, args.policy(), Locator::Line);
     if assessment.needs_duplicate {
         findings
             .hints

@@ -9,6 +9,7 @@ use super::results::{Results, RunResult, TestResult};
 use super::seeds;
 use raftglass_lab::{ALL, Failure, Gap, Programs, Test};
 use raftglass_text::lab::{self as text, Findings, Status};
+use raftglass_text::traces::Locator;
 
 /// Returns the selected scenarios, without runs. Those with restarts are skipped unless `has_disk` is set.
 pub(super) fn plan(args: &TestArgs, has_disk: bool) -> Results {
@@ -66,7 +67,7 @@ fn run_once(args: &TestArgs, test: &Test, seed: u64, keeps_trace: bool) -> RunRe
         seed,
         time: if let Some(Failure::Program(failure)) = failure { failure.time } else { figures.time },
         requests: figures.sent,
-        findings: Findings::of_scenario(&judged, &assessment, args.policy()),
+        findings: Findings::of_scenario(&judged, &assessment, args.policy(), Locator::Line),
         is_timed_out: assessment.gap.is_some_and(Gap::is_timeout),
         details: assessment.failure.map(program_failure_details).unwrap_or_default(),
         repeat: args.repeat_command(test.name, seed),

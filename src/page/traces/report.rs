@@ -145,7 +145,9 @@ impl TraceViewer for TraceView {
                     { self.event_view.view_events(renaming, test, judgement, on) }
                 </>
             };
-            let fault = judgement.fault().map(|(_, fault)| text::fault(renaming, fault).sentence);
+            let fault = judgement
+                .fault()
+                .map(|(_, fault)| text::fault(renaming, fault, text::Locator::Line).sentence);
             return side_by_side::view(
                 self.test_name(self.test),
                 fault,

@@ -4,9 +4,10 @@ use super::program_error::ProgramError;
 use super::recorded_program::Interpreter;
 use raftglass_lab::{Assessment, Failure, ProgramFault, Review};
 use raftglass_text::lab::{self, Findings, Status};
+use raftglass_text::traces::Locator;
 use raftglass_text::write_raft::in_line;
 use raftglass_text::write_raft::results::{self as text, capitalized, sentence};
-use raftglass_text::{seconds, traces, truncated};
+use raftglass_text::{seconds, truncated};
 use raftglass_view::write_raft::test_result::{Outcome, RemarkKind, TestResult};
 
 /// Maximum number of characters shown of an event or an answer.
@@ -16,13 +17,13 @@ const MAX_CODE_CHARS: usize = 500;
 /// `interpreter` ran last, and `describe_findings` describes that run.
 pub fn describe(
     result: &mut TestResult,
-    describe_findings: impl FnOnce() -> Findings,
+    describe_findings: impl FnOnce(Locator) -> Findings,
     assessment: &Assessment<'_>,
     interpreter: &Interpreter,
 ) {
     let Assessment { failure, review, .. } = *assessment;
     // The page does not show the trace, so its line numbers would mean nothing.
-    let mut findings = traces::with_times(review.and_then(Review::test), describe_findings);
+    let mut findings = describe_findings(review.and_then(Review::test).map_or(Locator::Line, Locator::Time));
     result.outcome = match (findings.status, failure) {
         (_, Some(Failure::Program(_))) => Outcome::ProgramError,
         (Status::Failed, _) => Outcome::Failed,

@@ -9,6 +9,7 @@ use js_sys::{Array, Uint8Array, global};
 use raftglass_lab::schedules::{self, NewServers, Recorded, Run, SCHEDULES, Search};
 use raftglass_lab::{ALL, Policy, StepLog, Test};
 use raftglass_text::lab::{self, Findings};
+use raftglass_text::traces::Locator;
 use raftglass_text::{Language, write_raft::results as text};
 use raftglass_view::write_raft::test_result::{Outcome, RemarkKind, TestResult, fingerprint};
 use std::fmt;
@@ -128,9 +129,9 @@ impl Job {
         let interpreter = self.interpreter().await?;
         let run = test.run_and_judge(self.seed, Box::new(interpreter.servers(self.seed, test.servers)));
         let assessment = run.assess(false);
-        let findings = || Findings::of_scenario(&run, &assessment, POLICY);
-        let (mut result, trace) =
-            (self.result(Outcome::Passed), self.wants_trace.then(|| findings().added_to(&run.trace)));
+        let findings = |locator: Locator| Findings::of_scenario(&run, &assessment, POLICY, locator);
+        let trace = self.wants_trace.then(|| findings(Locator::Line).added_to(&run.trace));
+        let mut result = self.result(Outcome::Passed);
         remarks::describe(&mut result, findings, &assessment, &interpreter);
         Some(done(result, trace, &run.steps))
     }
@@ -156,14 +157,14 @@ impl Job {
             search.reported = short.or(search.reported);
         }
         let (Recorded { run, recording, .. }, assessment) = (search.reported.as_ref()?, search.assess());
-        let findings = || {
-            let mut findings = Findings::of_schedule(run, &assessment, POLICY);
+        let findings = |locator: Locator| {
+            let mut findings = Findings::of_schedule(run, &assessment, POLICY, locator);
             findings.add_note(note.map(|note| note.to_string()));
             findings.add_note(lab::straggler_note(search.straggler.map(|(_, straggler)| straggler)));
             findings
         };
-        let (mut result, trace) =
-            (self.result(Outcome::Passed), self.wants_trace.then(|| findings().added_to(&run.trace)));
+        let trace = self.wants_trace.then(|| findings(Locator::Line).added_to(&run.trace));
+        let mut result = self.result(Outcome::Passed);
         remarks::describe(&mut result, findings, &assessment, recording);
         if assessment.needs_duplicate {
             result.remarks.push((RemarkKind::Sentence, text::NEEDS_DUPLICATE.to_string()));

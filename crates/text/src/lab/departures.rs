@@ -1,10 +1,16 @@
 //! Describes a step that departs from Figure 2, and claims no more than the evidence shows.
 
+use crate::traces::Locator;
 use crate::{Numbering, Sentence, traces};
 use raftglass_lab::{Review, Severity, WrongStep};
 use raftglass_trace::Fault;
 
-pub(super) fn departure(review: &Review, step: WrongStep<'_>, severity: Severity) -> Sentence {
+pub(super) fn departure(
+    review: &Review,
+    step: WrongStep<'_>,
+    severity: Severity,
+    locator: Locator,
+) -> Sentence {
     let trace = &review.trace;
     let mut fault = step.fault.clone();
     if let Fault::Answer { earlier: Some(earlier), .. } | Fault::LostLog { earlier: Some(earlier), .. } =
@@ -14,7 +20,8 @@ pub(super) fn departure(review: &Review, step: WrongStep<'_>, severity: Severity
         earlier.loss.take_if(|_| severity.is_lead());
     }
     let test = &trace.tests[0];
-    let Sentence { sentence, section } = traces::finding(trace, test, &test.events[step.event], &fault);
+    let Sentence { sentence, section } =
+        traces::finding(trace, test, &test.events[step.event], &fault, locator);
     let server = trace.name_of(fault.server());
     let commits = |index: String| {
         t!(

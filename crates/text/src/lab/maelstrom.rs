@@ -101,12 +101,17 @@ impl NodeReport {
         let first = |is_unsafe: bool| {
             let (step, severity) =
                 findings.iter().find(|(_, severity)| (*severity == Severity::Unsafe) == is_unsafe)?;
-            Some((step.line, super::departures::departure(review, *step, *severity)))
+            Some((step.line, super::departures::departure(review, *step, *severity, traces::Locator::Line)))
         };
         NodeReport {
             unsafe_step: first(true),
             slow_step: first(false),
-            trace_not_judged: traces::not_judged(&review.trace, test, &review.judgement),
+            trace_not_judged: traces::not_judged(
+                &review.trace,
+                test,
+                &review.judgement,
+                traces::Locator::Line,
+            ),
             ..NodeReport::default()
         }
     }

@@ -1,5 +1,6 @@
 //! Quotes the requests and replies behind a failure from the run's trace.
 
+use crate::traces::Locator;
 use raftglass_lab::{Assessment, Failure, Review, WrongStep};
 use raftglass_trace::{EventKind, Fault, Json};
 use std::collections::BTreeSet;
@@ -13,6 +14,7 @@ pub(super) fn deciding_calls(
     assessment: &Assessment<'_>,
     trace: &str,
     delivered: Option<u64>,
+    locator: Locator,
 ) -> Vec<String> {
     let Some(review) = assessment.review else { return Vec::new() };
     let mut calls = review.test().into_iter().flat_map(|test| test.calls());
@@ -36,9 +38,9 @@ pub(super) fn deciding_calls(
         let heading = t!(
             "a follower keeps rejecting its leader at one index. Its last acceptance, if any, and its last rejection:"
         );
-        return block(heading, trace, accepted.into_iter().chain((!has_hint).then_some(rejected)));
+        return block(heading, trace, accepted.into_iter().chain((!has_hint).then_some(rejected)), locator);
     }
-    block(t!("the messages behind this, as they were sent:"), trace, lines.into_iter())
+    block(t!("the messages behind this, as they were sent:"), trace, lines.into_iter(), locator)
 }
 
 /// Returns the line of the last message that a server received before a wrong commit, apply or election.
@@ -61,19 +63,19 @@ fn last_input(review: &Review, step: WrongStep<'_>) -> Option<usize> {
     review.last_received(server, time)
 }
 
-fn block(heading: &str, trace: &str, lines: impl Iterator<Item = usize>) -> Vec<String> {
-    let items: Vec<String> = lines.filter_map(|line| quote(trace, line)).flatten().collect();
+fn block(heading: &str, trace: &str, lines: impl Iterator<Item = usize>, locator: Locator) -> Vec<String> {
+    let items: Vec<String> = lines.filter_map(|line| quote(trace, line, locator)).flatten().collect();
     (!items.is_empty()).then(|| heading.to_owned()).into_iter().chain(items).collect()
 }
 
 /// Quotes the request and the reply in a line of the trace. Returns `None` if it has no call.
-fn quote(trace: &str, line: usize) -> Option<Vec<String>> {
+fn quote(trace: &str, line: usize, locator: Locator) -> Option<Vec<String>> {
     let (call, _) = Json::read(trace.lines().nth(line.checked_sub(1)?)?)?;
     let server = |name| call.get(name)?.as_u64().map(|number| format!("S{number}"));
     let message = |name| call.field(name).map(|field| shortened(field.raw));
     let (from, to) = (server("from")?, server("at").or_else(|| server("to"))?);
     let (rpc, args) = (super::shorten(call.get("rpc")?.as_str()?), message("args")?);
-    let place = crate::traces::place(line);
+    let place = locator.place(line);
     let request = t!("  {from} to {to} {place}: {rpc} {args}", from, to, place, rpc, args);
     let reply = message("reply").map(|reply| t!("    {to} replies {reply}", to, reply));
     Some([request].into_iter().chain(reply).collect())

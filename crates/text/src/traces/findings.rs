@@ -1,13 +1,13 @@
 //! Describes an error in a trace together with what other lines show about it.
 
-use super::line_times::place;
+use super::Locator;
 use super::rule_violations;
 use crate::common::decisions::Sentence;
 use raftglass_raft::{Decision, ServerId, Term, VoteRefusal};
 use raftglass_trace::{Earlier, Event, Fault, Test, Trace};
 
 /// Describes the `error` in `event` as [`fault`] does, with the restart that it spans or the reply behind it.
-pub fn finding(trace: &Trace, test: &Test, event: &Event, error: &Fault) -> Sentence {
+pub fn finding(trace: &Trace, test: &Test, event: &Event, error: &Fault, locator: Locator) -> Sentence {
     if let Fault::NotCommitted { server: leader, says, .. } = error
         && let Some((follower, line, last)) = test.overstated_reply(event, error)
     {
@@ -16,14 +16,14 @@ pub fn finding(trace: &Trace, test: &Test, event: &Event, error: &Fault) -> Sent
             "{follower}'s reply {place} names a later index, although that request confirms its log only up to entry {last}. \
              {leader} then treats entry {says} as committed. Only the entries up to the end of a request may count as acknowledged.",
             follower,
-            place = place(line),
+            place = locator.place(line),
             last,
             leader,
             says
         );
         return Sentence::new("§5.3", trace.rename(&sentence));
     }
-    let Sentence { mut sentence, section } = fault(trace, error);
+    let Sentence { mut sentence, section } = fault(trace, error, locator);
     if test.applies_as_leader(event, error) {
         sentence = [&*sentence, t!("A leader must wait until a majority has confirmed the entry.")].join(" ");
     }
@@ -37,9 +37,9 @@ pub fn finding(trace: &Trace, test: &Test, event: &Event, error: &Fault) -> Sent
     // A loss has a sentence of its own.
     let restart = match test.restart_before(event, error).filter(|_| error.loss().is_none()) {
         Some((server, line, true)) => {
-            t!("{server} restarted {place}, with an empty disk.", server, place = place(line))
+            t!("{server} restarted {place}, with an empty disk.", server, place = locator.place(line))
         }
-        Some((server, line, false)) => t!("{server} restarted {place}.", server, place = place(line)),
+        Some((server, line, false)) => t!("{server} restarted {place}.", server, place = locator.place(line)),
         None => return Sentence::new(section, sentence),
     };
     Sentence::new(section, [sentence, trace.rename(&restart)].join(" "))
@@ -47,7 +47,7 @@ pub fn finding(trace: &Trace, test: &Test, event: &Event, error: &Fault) -> Sent
 
 /// Describes an error in a trace: what the server did, what Figure 2 requires, and the section. Uses the
 /// trace's server names.
-pub fn fault(trace: &Trace, fault: &Fault) -> Sentence {
+pub fn fault(trace: &Trace, fault: &Fault, locator: Locator) -> Sentence {
     let Sentence { sentence, section } = match fault {
         Fault::Answer {
             server,
@@ -57,35 +57,46 @@ pub fn fault(trace: &Trace, fault: &Fault) -> Sentence {
             earlier: Some(earlier),
             ..
         } if !earlier.is_only_named => match earlier.loss {
-            Some(_) => lost_log(*server, *asked_by, *term, earlier),
-            None => return vote_for_older_log(trace, fault, earlier),
+            Some(_) => lost_log(*server, *asked_by, *term, earlier, locator),
+            None => return vote_for_older_log(trace, fault, earlier, locator),
         },
-        _ => return rule_violations::fault(trace, fault),
+        _ => return rule_violations::fault(trace, fault, locator),
     };
     Sentence::new(section, trace.rename(&sentence))
 }
 
 /// Describes a vote for a less up-to-date log, and names the line that shows the voter's last entry.
-fn vote_for_older_log(trace: &Trace, fault: &Fault, Earlier { line, was_sender, .. }: &Earlier) -> Sentence {
+fn vote_for_older_log(
+    trace: &Trace,
+    fault: &Fault,
+    Earlier { line, was_sender, .. }: &Earlier,
+    locator: Locator,
+) -> Sentence {
     let mut vote = fault.clone();
     if let Fault::Answer { earlier, .. } = &mut vote {
         *earlier = None;
     }
-    let Sentence { sentence, section } = rule_violations::fault(trace, &vote);
+    let Sentence { sentence, section } = rule_violations::fault(trace, &vote, locator);
     let server = fault.server();
     let shown = match was_sender {
         true => t!(
             "{server}'s request {place} shows its last entry, unless it has deleted that entry since.",
             server,
-            place = place(*line)
+            place = locator.place(*line)
         ),
-        false => t!("{server} accepted its last entry {place}.", server, place = place(*line)),
+        false => t!("{server} accepted its last entry {place}.", server, place = locator.place(*line)),
     };
     Sentence::new(section, [sentence, trace.rename(&shown)].join(" "))
 }
 
 /// Describes a vote for a less up-to-date log by a server that has restarted since it last showed its own.
-fn lost_log(server: ServerId, candidate: ServerId, term: Term, earlier: &Earlier) -> Sentence {
+fn lost_log(
+    server: ServerId,
+    candidate: ServerId,
+    term: Term,
+    earlier: &Earlier,
+    locator: Locator,
+) -> Sentence {
     Sentence::new(
         t!("Figure 2"),
         t!(
@@ -94,7 +105,7 @@ fn lost_log(server: ServerId, candidate: ServerId, term: Term, earlier: &Earlier
             server,
             candidate,
             term,
-            place = place(earlier.line)
+            place = locator.place(earlier.line)
         ),
     )
 }
@@ -114,7 +125,8 @@ mod tests {
             EVENTS
             {"t":5000,"n":3,"us":9,"at":1,"rpc":"RequestVote","args":{"Term":2,"CandidateId":2,"LastLogIndex":0,"LastLogTerm":0},"reply":{"Term":2,"VoteGranted":true}}"#;
         let trace = Trace::read(text.replace("EVENTS", events).as_bytes()).expect("a trace");
-        super::fault(&trace, trace.tests[0].judge().fault().expect("a fault").1).sentence
+        super::fault(&trace, trace.tests[0].judge().fault().expect("a fault").1, super::Locator::Line)
+            .sentence
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! Explains why the check of a test in a trace is inconclusive.
 
+use super::Locator;
 use super::{finding, too_many_servers};
 use crate::{Label, Sentence};
 use raftglass_trace::{
@@ -15,7 +16,7 @@ const TRUNCATED: Label =
 
 /// Explains why a test without a definite error cannot be judged correct. Returns `None` if the result is
 /// conclusive.
-pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<String> {
+pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement, locator: Locator) -> Option<String> {
     if !test.is_inconclusive(judgement) {
         return None;
     }
@@ -30,7 +31,7 @@ pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<S
     let doubt = || {
         let (event, doubt) = judgement.doubt.as_ref()?;
         let event = test.events.get(*event)?;
-        let Sentence { sentence, .. } = finding(trace, test, event, doubt);
+        let Sentence { sentence, .. } = finding(trace, test, event, doubt, locator);
         let reason = reason_for_doubt(test, judgement, event.line);
         Some(t!("{reason} Suspected, but not proven: {sentence}", reason, sentence))
     };

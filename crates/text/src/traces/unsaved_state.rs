@@ -1,6 +1,6 @@
 //! Describes a step that depends on state that the server has not saved.
 
-use super::line_times::{place, time_of};
+use super::Locator;
 use crate::Numbering;
 use raftglass_raft::{ServerId, Term};
 use raftglass_trace::DependentStep;
@@ -50,13 +50,13 @@ pub(super) fn step(numbering: Numbering, server: ServerId, term: Term, step: Dep
 }
 
 /// Points to the server's last save or start, in `line`.
-pub(super) fn last_save(line: usize, is_in_handler: bool) -> String {
+pub(super) fn last_save(line: usize, is_in_handler: bool, locator: Locator) -> String {
     if is_in_handler {
         t!(
             "It saved during this request, {place}, but without the change. Check that it makes the change, and saves after it.",
-            place = place(line)
+            place = locator.place(line)
         )
-    } else if let Some(moment) = time_of(line) {
+    } else if let Some(moment) = locator.time_of(line) {
         t!(
             "Its saved state is still the one that it had at {moment}. Check that it saves after every change.",
             moment

@@ -90,7 +90,7 @@ impl ReplayScript {
         replay.actions.retain(|(_, action)| matches!(action, Action::Heal { .. }));
         replay.act_until(time.saturating_add(REPLY_TIME));
         let until = Micros(time.saturating_sub(replay.start_time).saturating_add(REPLY_TIME));
-        let note = text::fault(names, fault).sentence;
+        let note = text::fault(names, fault, text::Locator::Line).sentence;
         let note = text::right_here(names, fault)
             .map_or_else(|| text::wrong_here(&note), |right| text::right_and_wrong(&right, &note));
         replay.end_with_note(until, &note);

@@ -190,7 +190,7 @@ fn verdict_label(trace: &Trace, verdict: &Verdict, is_error: bool, is_selected: 
         Verdict::Wrong(_) if !is_error => html! { <i>{ traces::OUTDATED_TERM }</i> },
         Verdict::Wrong(_) if !is_selected => html! { <i>{ traces::WRONG }</i> },
         Verdict::Follows(fault) if is_selected => {
-            let Sentence { sentence, section } = traces::fault(trace, fault);
+            let Sentence { sentence, section } = traces::fault(trace, fault, traces::Locator::Line);
             html! { <i>{ sentence }{ " " }{ section }</i> }
         }
         Verdict::Follows(fault) if fault.is_harmless() => html! { <i>{ traces::OUTDATED_TERM }</i> },

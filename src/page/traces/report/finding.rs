@@ -30,13 +30,14 @@ pub fn verdict(trace: &Trace, test: &Test, judgement: &Judgement) -> Html {
     let ending = text::ending(trace, test, judgement)
         .filter(|_| outcome != TestOutcome::Wrong || !test.failure_messages.is_empty());
     let hangs = test.judged_hangs().map(|(hang, is_lasting)| text::judged_hang(trace, hang, is_lasting));
-    let open = ending.into_iter().chain(hangs).chain(text::not_judged(trace, test, judgement));
+    let open =
+        ending.into_iter().chain(hangs).chain(text::not_judged(trace, test, judgement, text::Locator::Line));
     html! {
         <>
             { for open.map(|text| html! { <p class="found is-open">{ text }</p> }) }
             if let Some((event, fault)) = judgement.fault() {
                 <p class="hint">{ heading(fault, test.is_harmless(judgement, fault)) }</p>
-                <p class="found at-fault">{ text::finding(trace, test, &test.events[event], fault).sentence }</p>
+                <p class="found at-fault">{ text::finding(trace, test, &test.events[event], fault, text::Locator::Line).sentence }</p>
             }
             if outcome == TestOutcome::Ok {
                 <p class="found">{ text::ok_verdict(test, judgement) }</p>
@@ -96,7 +97,7 @@ fn view_fault(
     stale_vote: Option<OldVote>,
     on: &Callback<Msg>,
 ) -> Html {
-    let section = text::finding(trace, test, event, fault).section;
+    let section = text::finding(trace, test, event, fault, text::Locator::Line).section;
     let numbers = comparisons(trace, fault);
     // The lesson for `NotElected` only applies if a vote from an earlier term was counted.
     let lesson = lesson(fault).filter(|_| stale_vote.is_some() || !matches!(fault, Fault::NotElected { .. }));
@@ -110,7 +111,7 @@ fn view_fault(
                     { Button::new(text::SHOW_VOTE, TraceMsg::SelectEvent(stale_vote.event).into()).view(on) }
                 </p>
             }
-            if let Some((_, cause)) = text::loss(trace, fault) {
+            if let Some((_, cause)) = text::loss(trace, fault, text::Locator::Line) {
                 <p class="found-cause">{ cause }</p>
             }
             <p class="found-at">

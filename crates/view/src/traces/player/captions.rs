@@ -59,7 +59,9 @@ impl<'a> Frame<'a> {
                 let is_cause = playback.mistake.as_ref().is_some_and(|mistake| mistake.handler.is_some());
                 text::mistake(&stop.map(|stop| self.describe(stop)).unwrap_or_default(), is_cause)
             }
-            Some(((_, fault), wrong)) if wrong == position => traces::fault(trace, fault).sentence,
+            Some(((_, fault), wrong)) if wrong == position => {
+                traces::fault(trace, fault, traces::Locator::Line).sentence
+            }
             Some(((event, fault), wrong)) if wrong == position + 1 && playback.opening(test) == position => {
                 text::next_is_wrong(&self.describe_event(event, true), fault.place())
             }
