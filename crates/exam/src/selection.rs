@@ -3,7 +3,7 @@
 use super::Exam;
 use super::question_subtype::Form;
 use raftglass_input::{Pause, block_on};
-use raftglass_practice::{Kind, Level, Name, Question, QuestionGenerator, Seed};
+use raftglass_practice::{Level, Name, Question, QuestionGenerator, QuestionKind, Seed};
 
 /// Maximum number of names to consider for one question.
 const MAX_CANDIDATES: usize = 200;
@@ -67,7 +67,7 @@ impl Exam {
     }
 
     /// Returns the names to consider for the question at the zero-based position `number`.
-    fn candidates(&self, version: usize, number: usize, kind: Kind) -> Vec<Name> {
+    fn candidates(&self, version: usize, number: usize, kind: QuestionKind) -> Vec<Name> {
         let level = self.level.unwrap_or_else(|| {
             let third = 3 * number / self.questions.max(1);
             Level::ALL.get(third).copied().unwrap_or(Level::Hard)

@@ -16,7 +16,9 @@ use super::{json, letter};
 use answer::{Answer, RightAnswer};
 use parse::{ParsedQuestion, field};
 use query::Query;
-use raftglass_practice::{self as practice, Existence, Kind, Level, Name, Possible, Prompt, Scene, Seed};
+use raftglass_practice::{
+    self as practice, Existence, Level, Name, Possible, Prompt, QuestionKind, Scene, Seed,
+};
 use raftglass_raft::EntryId;
 use raftglass_text::learn::{exam_solver as messages, practice as practice_text};
 use raftglass_text::{Label, Sentence};
@@ -137,7 +139,7 @@ fn solve_question(object: &Json<'_>) -> Result<Solved, String> {
 
 /// Determines the query of a question, and applies its conditions to its servers. Fails unless every word,
 /// condition and field is accounted for.
-fn understand(parsed: &mut ParsedQuestion<'_>, kind: Option<Kind>) -> Result<Query, String> {
+fn understand(parsed: &mut ParsedQuestion<'_>, kind: Option<QuestionKind>) -> Result<Query, String> {
     fields::check(parsed.object)?;
     let (ask, conditions) = situation::read(parsed).map_err(|unknown| {
         practice_text::sentences(hint(parsed).map(|hint| hint.to_string()).into_iter().chain([unknown]))
@@ -295,8 +297,9 @@ fn entries_agree(text: &str, entries: &[EntryId]) -> Option<bool> {
 /// Returns `None` for other kinds, or if it was edited.
 fn solve_by_regenerating(object: &Json<'_>) -> Option<Answer> {
     let text = |name: &str| object.get(name).and_then(Json::as_str);
-    let kind = Kind::named(text("kind")?)?;
-    if !matches!(kind, Kind::Story | Kind::Rule | Kind::Lost | Kind::Applied) {
+    let kind = QuestionKind::named(text("kind")?)?;
+    if !matches!(kind, QuestionKind::Story | QuestionKind::Rule | QuestionKind::Lost | QuestionKind::Applied)
+    {
         return None;
     }
     let level = Level::numbered(u8::try_from(object.get("level")?.as_u64()?).ok()?)?;

@@ -1,7 +1,7 @@
 //! Renders a question's state as a table. Terms are shown as numbers, so that the table prints in black and
 //! white.
 
-use raftglass_practice::{Kind, Prompt, Question, ServerInScene, Timing};
+use raftglass_practice::{Prompt, Question, QuestionKind, ServerInScene, Timing};
 use raftglass_raft::{Body, ServerId};
 use raftglass_text as text;
 use raftglass_text::common::html_escaping::escaped;
@@ -46,7 +46,7 @@ impl Table {
         let longest = servers.iter().map(|server| server.log.len()).max()?;
         let votes = matches!(&question.asked, Prompt::Message(incoming) if matches!(incoming.message.body, Body::RequestVote { .. }));
         // The quiz of the user study shows only the logs.
-        let terms = question.name.kind != Kind::Study;
+        let terms = question.name.kind != QuestionKind::Study;
         let commits = servers.iter().any(|server| server.commit.is_some());
         let columns = columns(servers, longest);
         let row = |server: &ServerInScene| {

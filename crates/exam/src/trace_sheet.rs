@@ -4,7 +4,7 @@
 use super::answer_table::answer_table;
 use super::points;
 use super::print::{answer_html, numbered, page, question_html, sheet_section};
-use raftglass_practice::{Kind, Seed, Traced};
+use raftglass_practice::{QuestionKind, Seed, Traced};
 use raftglass_raft::ServerId;
 use raftglass_text::Numbering;
 use raftglass_text::common::html_escaping::escaped;
@@ -15,7 +15,11 @@ use raftglass_trace::Trace;
 #[must_use]
 pub fn traced_sheet(trace: &Trace, questions: &[Traced]) -> String {
     let item = |traced: &Traced| {
-        let logs = if traced.question.name.kind == Kind::Message { "" } else { labels::JUST_BEFORE.as_str() };
+        let logs = if traced.question.name.kind == QuestionKind::Message {
+            ""
+        } else {
+            labels::JUST_BEFORE.as_str()
+        };
         const ASSUMED: &str = "<p class=\"assumed\">";
         let about = format!("{ASSUMED}{} {} ", trace_location(trace, traced), escaped(logs));
         with_trace_names(trace, traced, &question_html(&traced.question)).replacen(ASSUMED, &about, 1)

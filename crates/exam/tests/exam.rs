@@ -4,7 +4,7 @@
 use raftglass_exam::{Exam, Selection, gift, key, moodle, sheets};
 use raftglass_input::block_on;
 use raftglass_practice::{
-    Answer, Answers, Claim, Kind, Level, Name, Prompt, Question, Seed, Statement, StoryEvent,
+    Answer, Answers, Claim, Level, Name, Prompt, Question, QuestionKind, Seed, Statement, StoryEvent,
 };
 use raftglass_text::learn::practice as text;
 use std::collections::BTreeMap;
@@ -14,7 +14,7 @@ fn exam(number: u64) -> Exam {
 }
 
 /// Returns `count` questions from the newest generator version.
-fn questions(kind: Kind, level: Level, count: u64) -> impl Iterator<Item = Question> {
+fn questions(kind: QuestionKind, level: Level, count: u64) -> impl Iterator<Item = Question> {
     (0..count).map(move |number| Name { kind, level, seed: Seed::default().derive(number) }.question())
 }
 
@@ -68,8 +68,9 @@ fn further_versions_do_not_generate_the_first_one_again() {
 /// violated.
 #[test]
 fn answer_depends_on_the_story() {
-    for (kind, level) in
-        [Kind::Rule, Kind::Lost].into_iter().flat_map(|kind| [(kind, Level::Medium), (kind, Level::Hard)])
+    for (kind, level) in [QuestionKind::Rule, QuestionKind::Lost]
+        .into_iter()
+        .flat_map(|kind| [(kind, Level::Medium), (kind, Level::Hard)])
     {
         let mut violated: BTreeMap<String, [u32; 2]> = BTreeMap::new();
         for question in questions(kind, level, 60) {
@@ -82,7 +83,7 @@ fn answer_depends_on_the_story() {
         }
         assert!(violated.len() > 1 && violated.values().flatten().all(|count| *count > 2), "{violated:?}");
     }
-    for question in questions(Kind::Applied, Level::Hard, 30) {
+    for question in questions(QuestionKind::Applied, Level::Hard, 30) {
         assert!(
             question.story.iter().any(|event| matches!(event, StoryEvent::Restarts(_))),
             "{}",
@@ -95,7 +96,7 @@ fn answer_depends_on_the_story() {
 fn no_statement_is_always_true() {
     for level in Level::ALL {
         let mut truths: BTreeMap<&str, [u32; 2]> = BTreeMap::new();
-        for question in questions(Kind::Statements, level, 60) {
+        for question in questions(QuestionKind::Statements, level, 60) {
             for option in question.options() {
                 let Claim::That(statement) = option.claim else { panic!("{:?}", option.claim) };
                 let form = match statement {
@@ -117,7 +118,11 @@ fn no_statement_is_always_true() {
 fn assumptions_agree_with_the_scene() {
     let mut named_count = 0;
     for level in Level::ALL {
-        for question in questions(Kind::Statements, level, 20).chain(questions(Kind::Committed, level, 20)) {
+        for question in questions(QuestionKind::Statements, level, 20).chain(questions(
+            QuestionKind::Committed,
+            level,
+            20,
+        )) {
             if matches!(&question.asked, Prompt::Committed(asked) if asked.known.is_none()) {
                 continue;
             }
@@ -171,7 +176,8 @@ fn banks_have_one_category_for_each_question_number() {
 #[test]
 fn moodle_imports_numeric_gift_answers_including_zero() {
     let exam =
-        Exam { questions: 12, kinds: vec![Kind::Applied], level: Some(Level::Easy), ..exam(1) }.select();
+        Exam { questions: 12, kinds: vec![QuestionKind::Applied], level: Some(Level::Easy), ..exam(1) }
+            .select();
     let text = gift(&exam);
     let numbers = by_number(&exam).into_iter().flatten().map(|question| match question.answers {
         Answers::Number { right, .. } => right.to_string(),

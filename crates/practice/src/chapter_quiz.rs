@@ -2,33 +2,33 @@
 
 use super::learner::NextQuestion;
 use super::question::Question;
-use super::question_name::{Kind, Level, Name};
+use super::question_name::{Level, Name, QuestionKind};
 use super::series::Series;
 use super::topic::Topic;
 
 /// The kind, the level and the allowed topics of one question.
-type Plan = (Kind, Level, &'static [Topic]);
+type Plan = (QuestionKind, Level, &'static [Topic]);
 
 const QUIZZES: [[Plan; Quiz::LENGTH]; 4] = [
     [
-        (Kind::Timing, Level::Easy, &[Topic::FirstVote, Topic::OneVote]),
-        (Kind::Message, Level::Easy, &[Topic::FirstVote, Topic::OneVote]),
-        (Kind::Timing, Level::Medium, &[Topic::FirstVote, Topic::OneVote]),
+        (QuestionKind::Timing, Level::Easy, &[Topic::FirstVote, Topic::OneVote]),
+        (QuestionKind::Message, Level::Easy, &[Topic::FirstVote, Topic::OneVote]),
+        (QuestionKind::Timing, Level::Medium, &[Topic::FirstVote, Topic::OneVote]),
     ],
     [
-        (Kind::Committed, Level::Easy, &[Topic::Majority]),
-        (Kind::Message, Level::Medium, &[Topic::CatchUp, Topic::Conflict]),
-        (Kind::Story, Level::Easy, &[Topic::Conflict]),
+        (QuestionKind::Committed, Level::Easy, &[Topic::Majority]),
+        (QuestionKind::Message, Level::Medium, &[Topic::CatchUp, Topic::Conflict]),
+        (QuestionKind::Story, Level::Easy, &[Topic::Conflict]),
     ],
     [
-        (Kind::Elected, Level::Easy, &[Topic::UpToDate]),
-        (Kind::Committed, Level::Medium, &[Topic::OldEntry, Topic::OwnEntry]),
-        (Kind::Statements, Level::Medium, &[Topic::OldEntry]),
+        (QuestionKind::Elected, Level::Easy, &[Topic::UpToDate]),
+        (QuestionKind::Committed, Level::Medium, &[Topic::OldEntry, Topic::OwnEntry]),
+        (QuestionKind::Statements, Level::Medium, &[Topic::OldEntry]),
     ],
     [
-        (Kind::Lost, Level::Medium, &[Topic::SavedVote]),
-        (Kind::Applied, Level::Medium, &[Topic::Restart, Topic::Majority]),
-        (Kind::Applied, Level::Medium, &[Topic::Retry]),
+        (QuestionKind::Lost, Level::Medium, &[Topic::SavedVote]),
+        (QuestionKind::Applied, Level::Medium, &[Topic::Restart, Topic::Majority]),
+        (QuestionKind::Applied, Level::Medium, &[Topic::Retry]),
     ],
 ];
 

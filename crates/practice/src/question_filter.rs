@@ -2,7 +2,7 @@
 //! `elected-2-71`, or `elected*5` for five questions. `chapter-2` is the quiz of a chapter.
 
 use super::chapter_quiz::Quiz;
-use super::question_name::{Kind, Level, Name, Seed};
+use super::question_name::{Level, Name, QuestionKind, Seed};
 use super::series::Series;
 use super::user_study::Study;
 use std::fmt;
@@ -12,7 +12,7 @@ use std::str::FromStr;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct QuestionFilter {
     /// Kind of the questions, or `None` for any kind.
-    pub kind: Option<Kind>,
+    pub kind: Option<QuestionKind>,
     /// Difficulty of the questions, or `None` to adapt it to the learner.
     pub level: Option<Level>,
     /// Seed of a specific question, or `None` for any seed.
@@ -49,7 +49,7 @@ impl QuestionFilter {
             return Quiz::LENGTH;
         }
         let default_length =
-            if self.kind == Some(Kind::Study) { Study::ALL.len() } else { Series::DEFAULT_QUESTIONS };
+            if self.kind == Some(QuestionKind::Study) { Study::ALL.len() } else { Series::DEFAULT_QUESTIONS };
         self.questions.unwrap_or(if self.name().is_some() { 1 } else { default_length })
     }
 
@@ -59,7 +59,11 @@ impl QuestionFilter {
     pub fn after(self, series: &Series) -> QuestionFilter {
         let next = || Seed::new((series.given().count() % Study::ALL.len()) as u64);
         let quiz = self.quiz.map(|quiz| quiz.at(series.given().count()));
-        QuestionFilter { seed: if self.kind == Some(Kind::Study) { next() } else { None }, quiz, ..self }
+        QuestionFilter {
+            seed: if self.kind == Some(QuestionKind::Study) { next() } else { None },
+            quiz,
+            ..self
+        }
     }
 
     /// Returns the filter with `seed` as its seed, unless it already has one or is a chapter's quiz.
@@ -114,7 +118,7 @@ impl FromStr for QuestionFilter {
             return Ok(QuestionFilter { questions, ..QuestionFilter::default() });
         }
         let mut parts = name_part.splitn(3, '-');
-        let kind = parts.next().and_then(Kind::named).ok_or_else(no_kind)?;
+        let kind = parts.next().and_then(QuestionKind::named).ok_or_else(no_kind)?;
         let level =
             parts.next().map(|level| level.parse().ok().and_then(Level::numbered).ok_or_else(no_kind));
         let seed = parts.next().map(|seed| seed.parse().map_err(|_| no_kind()));
@@ -145,7 +149,7 @@ mod tests {
     #[test]
     fn parses_full_and_partial_question_names() {
         let parse = |text: &str| text.parse::<QuestionFilter>();
-        let elected = QuestionFilter { kind: Some(Kind::Elected), ..QuestionFilter::default() };
+        let elected = QuestionFilter { kind: Some(QuestionKind::Elected), ..QuestionFilter::default() };
         let hard = QuestionFilter { level: Some(Level::Hard), ..elected };
         assert_eq!(parse(""), Ok(QuestionFilter::default()));
         assert_eq!(parse("Elected "), Ok(elected));

@@ -10,7 +10,7 @@ use std::fmt;
 
 /// Topic of a question.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Kind {
+pub enum QuestionKind {
     /// Asks which servers can be elected, or which vote for a candidate.
     Elected,
     /// Asks which entries are committed or can still be lost.
@@ -56,50 +56,50 @@ pub struct Seed(u64);
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Name {
     /// Topic of the question.
-    pub kind: Kind,
+    pub kind: QuestionKind,
     /// Difficulty of the question.
     pub level: Level,
     /// Seed that selects the question among those of its kind and level.
     pub seed: Seed,
 }
 
-impl Kind {
-    /// All randomly generated kinds, in teaching order. Excludes [`Kind::Study`].
-    pub const ALL: &'static [Kind] = &[
-        Kind::Elected,
-        Kind::Committed,
-        Kind::Possible,
-        Kind::Message,
-        Kind::Story,
-        Kind::Rule,
-        Kind::Lost,
-        Kind::Applied,
-        Kind::Timing,
-        Kind::Statements,
+impl QuestionKind {
+    /// All randomly generated kinds, in teaching order. Excludes [`QuestionKind::Study`].
+    pub const ALL: &'static [QuestionKind] = &[
+        QuestionKind::Elected,
+        QuestionKind::Committed,
+        QuestionKind::Possible,
+        QuestionKind::Message,
+        QuestionKind::Story,
+        QuestionKind::Rule,
+        QuestionKind::Lost,
+        QuestionKind::Applied,
+        QuestionKind::Timing,
+        QuestionKind::Statements,
     ];
 
     /// Returns the name used in URLs and files, such as `elected`.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
-            Kind::Elected => "elected",
-            Kind::Committed => "committed",
-            Kind::Possible => "possible",
-            Kind::Message => "message",
-            Kind::Story => "story",
-            Kind::Rule => "rule",
-            Kind::Lost => "lost",
-            Kind::Applied => "applied",
-            Kind::Timing => "timing",
-            Kind::Statements => "statements",
-            Kind::Study => "study",
+            QuestionKind::Elected => "elected",
+            QuestionKind::Committed => "committed",
+            QuestionKind::Possible => "possible",
+            QuestionKind::Message => "message",
+            QuestionKind::Story => "story",
+            QuestionKind::Rule => "rule",
+            QuestionKind::Lost => "lost",
+            QuestionKind::Applied => "applied",
+            QuestionKind::Timing => "timing",
+            QuestionKind::Statements => "statements",
+            QuestionKind::Study => "study",
         }
     }
 
     /// Returns the kind with the given name, if any.
     #[must_use]
-    pub fn named(name: &str) -> Option<Kind> {
-        Kind::ALL.iter().copied().chain([Kind::Study]).find(|kind| kind.name() == name)
+    pub fn named(name: &str) -> Option<QuestionKind> {
+        QuestionKind::ALL.iter().copied().chain([QuestionKind::Study]).find(|kind| kind.name() == name)
     }
 }
 
@@ -224,16 +224,16 @@ impl QuestionGenerator {
         let mut rng = name.seed.rng(&self.purpose, self.attempt);
         self.attempt += 1;
         let generated = match name.kind {
-            Kind::Elected => election_winners::generate(name, &mut rng),
-            Kind::Committed => committed_entries::generate(name, &mut rng),
-            Kind::Possible => possible_logs::generate(name, &mut rng),
-            Kind::Message => message_handling::generate(name, &mut rng),
-            Kind::Story => story_outcome::generate(name, &mut rng),
-            Kind::Rule | Kind::Lost => safety_violation::generate(name, &mut rng),
-            Kind::Applied => apply_count::generate(name, &mut rng),
-            Kind::Timing => election_timing::generate(name, &mut rng),
-            Kind::Statements => true_statements::generate(name, &mut rng),
-            Kind::Study => return user_study::question(name),
+            QuestionKind::Elected => election_winners::generate(name, &mut rng),
+            QuestionKind::Committed => committed_entries::generate(name, &mut rng),
+            QuestionKind::Possible => possible_logs::generate(name, &mut rng),
+            QuestionKind::Message => message_handling::generate(name, &mut rng),
+            QuestionKind::Story => story_outcome::generate(name, &mut rng),
+            QuestionKind::Rule | QuestionKind::Lost => safety_violation::generate(name, &mut rng),
+            QuestionKind::Applied => apply_count::generate(name, &mut rng),
+            QuestionKind::Timing => election_timing::generate(name, &mut rng),
+            QuestionKind::Statements => true_statements::generate(name, &mut rng),
+            QuestionKind::Study => return user_study::question(name),
         };
         generated.filter(Question::is_reproducible)
     }

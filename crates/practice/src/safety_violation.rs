@@ -4,7 +4,7 @@
 use super::misconception::Misconception;
 use super::narrated_events::{Forgotten, Story, StoryEvent};
 use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
-use super::question_name::{Kind, Level, Name};
+use super::question_name::{Level, Name, QuestionKind};
 use super::scenario::{random_server, step};
 use super::scene::Scene;
 use raftglass_raft::{Backtracking, CheckPrevLog, Options, Rules, ServerId, ServerSet, UpToDate};
@@ -70,7 +70,11 @@ pub(super) const PROPERTIES: [Invariant; 5] = [
 /// Makes one attempt to generate a question about which safety property is violated first. Returns `None` if
 /// the random sequence of events is unsuitable.
 pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
-    if name.kind == Kind::Lost { lost_state_question(name, rng) } else { changed_rule_question(name, rng) }
+    if name.kind == QuestionKind::Lost {
+        lost_state_question(name, rng)
+    } else {
+        changed_rule_question(name, rng)
+    }
 }
 
 /// Departure from the paper that a question is about.
@@ -90,17 +94,17 @@ impl Name {
 
     fn cause(self) -> Option<Cause> {
         match self.kind {
-            Kind::Rule => changed_rule(self).map(|change| match change {
+            QuestionKind::Rule => changed_rule(self).map(|change| match change {
                 Change::KeepVoteInMemory => Cause::Forgotten(Forgotten::Vote),
                 _ => Cause::Changed(change),
             }),
-            Kind::Lost => lost_state(self).map(Cause::Forgotten),
+            QuestionKind::Lost => lost_state(self).map(Cause::Forgotten),
             _ => None,
         }
     }
 }
 
-/// Returns the changed rule of a question of the kind [`Kind::Rule`].
+/// Returns the changed rule of a question of the kind [`QuestionKind::Rule`].
 fn changed_rule(name: Name) -> Option<Change> {
     let changes: &[Change] = match (name.level, name.seed.version()) {
         (Level::Easy, _) => &[Change::VoteForAnyLog, Change::KeepVoteInMemory, Change::StepBackSlowly],
@@ -155,7 +159,7 @@ fn committed_commands(name: Name) -> u64 {
     1 + name.seed.variant("commands", 3).filter(|_| name.level == Level::Easy).unwrap_or(0)
 }
 
-/// Returns the lost state of a question of the kind [`Kind::Lost`].
+/// Returns the lost state of a question of the kind [`QuestionKind::Lost`].
 fn lost_state(name: Name) -> Option<Forgotten> {
     // Each level has several kinds of loss, so that the level does not reveal the answer. Hard questions
     // mostly lose the vote.
@@ -191,7 +195,7 @@ fn lost_state_question(name: Name, rng: &mut Generator) -> Option<Question> {
 /// `false` for easy questions and in generator version 1.
 fn avoids_violation(name: Name) -> bool {
     // A chapter's quiz asks only about the lost vote, which has two outcomes.
-    let one_in = if name.kind == Kind::Lost && name.seed.version() >= 3 { 2 } else { 3 };
+    let one_in = if name.kind == QuestionKind::Lost && name.seed.version() >= 3 { 2 } else { 3 };
     name.level != Level::Easy && name.seed.version() > 1 && name.seed.rng("spared", 0).below(one_in) == 0
 }
 

@@ -3,7 +3,7 @@
 
 use super::message_handling::Outcome;
 use super::question::{Claim, Prompt, Question};
-use super::question_name::{Kind, Level, Name, Seed};
+use super::question_name::{Level, Name, QuestionKind, Seed};
 use super::scene::{Scene, ServerInScene};
 use super::{committed_entries, election_winners, message_handling};
 use raftglass_raft::{Body, Index, Message, ServerId, Term};
@@ -115,7 +115,7 @@ impl Traced {
     /// Returns whether the simulator reproduces the question's state and answer. Questions about a message
     /// have no simulator run and always pass.
     fn is_reproducible(&self) -> bool {
-        self.question.name.kind == Kind::Message || self.question.is_reproducible()
+        self.question.name.kind == QuestionKind::Message || self.question.is_reproducible()
     }
 }
 
@@ -268,7 +268,7 @@ impl TraceSnapshot {
                 if let EventKind::Crash(server) = event.what { self.question_id(server) } else { None };
             scene.servers.iter_mut().for_each(|server| server.up &= Some(server.id) != crashed);
             let level = if scene.running().count() < self.states.len() { Level::Hard } else { Level::Medium };
-            return election_winners::winners_question(name(Kind::Elected, level), scene, true);
+            return election_winners::winners_question(name(QuestionKind::Elected, level), scene, true);
         }
         scene.servers.iter_mut().for_each(|server| server.up = true);
         if form == QuestionForm::Lost {
@@ -276,7 +276,7 @@ impl TraceSnapshot {
             let leader = self.question_id(self.states.iter().max_by_key(leads)?.server)?;
             let committed = self.states.iter().map(|state| state.commit_index).max()?;
             return committed_entries::from_trace(
-                name(Kind::Committed, Level::Hard),
+                name(QuestionKind::Committed, Level::Hard),
                 scene,
                 leader,
                 committed,
@@ -284,7 +284,7 @@ impl TraceSnapshot {
         }
         let (_, Message { from, body: Body::RequestVote { .. }, .. }) = message? else { return None };
         election_winners::voters_question(
-            name(Kind::Elected, Level::Easy),
+            name(QuestionKind::Elected, Level::Easy),
             scene,
             self.question_id(*from)?,
             true,
@@ -318,8 +318,12 @@ impl TraceSnapshot {
         let server = scene.servers.iter_mut().find(|server| server.id == to)?;
         (server.commit, server.leads) = (Some(state.commit_index), state.condition == Condition::Leader);
         let message = Message { from, to, ..message.clone() };
-        let question =
-            message_handling::from_trace(Name { kind: Kind::Message, level, seed }, scene, &message, rng)?;
+        let question = message_handling::from_trace(
+            Name { kind: QuestionKind::Message, level, seed },
+            scene,
+            &message,
+            rng,
+        )?;
         let is_same = question.options().iter().any(|option| {
             option.right
                 && match &option.claim {

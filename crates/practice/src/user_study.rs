@@ -46,8 +46,9 @@ impl Study {
     /// Returns the seven quiz questions, in order.
     pub fn questions() -> impl Iterator<Item = Question> {
         let seeds = (0..Study::ALL.len() as u64).filter_map(super::question_name::Seed::new);
-        seeds
-            .map(|seed| Name { kind: super::question_name::Kind::Study, level: Level::Easy, seed }.question())
+        seeds.map(|seed| {
+            Name { kind: super::question_name::QuestionKind::Study, level: Level::Easy, seed }.question()
+        })
     }
 }
 
@@ -57,7 +58,7 @@ impl Name {
     #[must_use]
     pub fn study(self) -> Option<usize> {
         let position = self.seed.number() % Study::ALL.len() as u64;
-        (self.kind == super::question_name::Kind::Study).then_some(position as usize + 1)
+        (self.kind == super::question_name::QuestionKind::Study).then_some(position as usize + 1)
     }
 }
 

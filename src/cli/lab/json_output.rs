@@ -2,7 +2,7 @@
 
 use super::results::{Results, RunResult, TRACE_FILE, TestResult};
 use raftglass_exam::JsonObject;
-use raftglass_lab::Part;
+use raftglass_lab::SuitePart;
 use raftglass_text::lab::{self as text, FaultyStep};
 
 /// Formats all results. If `strict` is set, a run that reached the limit of real time counts as failed, so that a grader
@@ -21,7 +21,7 @@ pub(super) fn format(results: &Results, strict: bool, interruption: Option<Strin
 /// Formats a test, of whose unjudged runs `also_failed` count as failed.
 fn format_test(test: &TestResult, results: &Results, also_failed: u64) -> JsonObject {
     let mut object = JsonObject::default()
-        .with("part", test.part.map_or(test.name, Part::label))
+        .with("part", test.part.map_or(test.name, SuitePart::label))
         .with("name", test.name)
         .with("runs", test.runs)
         .with("failed", test.failed + also_failed)

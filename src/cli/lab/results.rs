@@ -2,7 +2,7 @@
 
 use super::debugging::Debugging;
 use super::selection;
-use raftglass_lab::{Part, Status, StepLog};
+use raftglass_lab::{Status, StepLog, SuitePart};
 use raftglass_sim::Micros;
 use raftglass_text::lab::Findings;
 use std::collections::BTreeSet;
@@ -28,7 +28,7 @@ pub(super) struct Results {
 #[derive(Default)]
 pub(super) struct TestResult {
     /// The part of MIT's lab, or `None` for `safety`.
-    pub(super) part: Option<Part>,
+    pub(super) part: Option<SuitePart>,
     /// The name that selects the test on the command line.
     pub(super) name: &'static str,
     pub(super) runs: u64,
@@ -117,7 +117,7 @@ impl Results {
 
 impl TestResult {
     /// Creates the result of a test without runs.
-    pub(super) fn new(part: Option<Part>, name: &'static str) -> TestResult {
+    pub(super) fn new(part: Option<SuitePart>, name: &'static str) -> TestResult {
         TestResult { part, name, ..TestResult::default() }
     }
 
@@ -162,7 +162,7 @@ mod tests {
             ..RunResult::default()
         };
         for seeds in [[1, 2, 3, 4], [4, 3, 2, 1], [2, 4, 1, 3]] {
-            let mut test = TestResult::new(Some(Part::Elections), "ReElection");
+            let mut test = TestResult::new(Some(SuitePart::Elections), "ReElection");
             seeds.into_iter().for_each(|seed| test.add(run(seed)));
             let seed = test.reported.map(|run| run.seed);
             assert_eq!((test.runs, test.failed, test.unjudged, seed), (4, 2, 1, Some(3)));

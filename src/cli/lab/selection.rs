@@ -1,33 +1,33 @@
 //! Selects the lab's tests by the names on the command line.
 
 use crate::cli::suggestions;
-use raftglass_lab::{ALL, Part, Test, schedules};
+use raftglass_lab::{ALL, SuitePart, Test, schedules};
 
-/// Returns MIT's current label of a part. JSON has the former one, [`Part::label`].
-pub(super) fn label(part: Part) -> &'static str {
+/// Returns MIT's current label of a part. JSON has the former one, [`SuitePart::label`].
+pub(super) fn label(part: SuitePart) -> &'static str {
     match part {
-        Part::Elections => "3A",
-        Part::Agreement => "3B",
-        Part::Persistence => "3C",
+        SuitePart::Elections => "3A",
+        SuitePart::Agreement => "3B",
+        SuitePart::Persistence => "3C",
     }
 }
 
-fn part_name(part: Part) -> &'static str {
+fn part_name(part: SuitePart) -> &'static str {
     match part {
-        Part::Elections => "elections",
-        Part::Agreement => "agreement",
-        Part::Persistence => "persistence",
+        SuitePart::Elections => "elections",
+        SuitePart::Agreement => "agreement",
+        SuitePart::Persistence => "persistence",
     }
 }
 
 /// Returns the current and the former label of a part, normalized.
-fn labels(part: Part) -> [String; 2] {
+fn labels(part: SuitePart) -> [String; 2] {
     [label(part), part.label()].map(normalize)
 }
 
 /// Returns the names of all parts and tests.
 pub(in crate::cli) fn names() -> Vec<&'static str> {
-    let parts = Part::ALL.map(part_name).into_iter().chain([schedules::NAME]);
+    let parts = SuitePart::ALL.map(part_name).into_iter().chain([schedules::NAME]);
     parts.chain(ALL.iter().map(|test| test.name)).collect()
 }
 
@@ -36,7 +36,7 @@ pub(in crate::cli) fn names() -> Vec<&'static str> {
 pub(super) fn supported_scenarios(has_disk: bool) -> Vec<&'static str> {
     let is_supported = |test: &&Test| has_disk || !test.restarts;
     let mut names = Vec::new();
-    for part in Part::ALL {
+    for part in SuitePart::ALL {
         let tests = ALL.iter().filter(|test| test.part == part);
         if tests.clone().all(|test| is_supported(&test)) {
             names.push(part_name(part));
@@ -50,7 +50,7 @@ pub(super) fn supported_scenarios(has_disk: bool) -> Vec<&'static str> {
 /// Returns the names that resemble the unknown `word`, which may have MIT's prefix and suffix.
 pub(super) fn similar_names(word: &str) -> Option<String> {
     let word = normalize(word);
-    let name = Part::ALL.into_iter().flat_map(labels).find_map(|label| word.strip_suffix(&label));
+    let name = SuitePart::ALL.into_iter().flat_map(labels).find_map(|label| word.strip_suffix(&label));
     suggestions::similar(name.unwrap_or(&word), &names())
 }
 

@@ -17,7 +17,7 @@ use raftglass_sim::{Action, MessageId};
 use raftglass_text::{Label, Language};
 use raftglass_view::common::keys::Command;
 use raftglass_view::stage::actions::{Effect, Offer, Subject};
-use raftglass_view::stage::reason::Part;
+use raftglass_view::stage::reason::PicturePart;
 use std::rc::Rc;
 use yew::AttrValue;
 
@@ -64,7 +64,7 @@ pub enum Msg {
     /// Shows or hides the Raft rule behind the narrated decision.
     ToggleWhy,
     /// Highlights the part of the picture that the words under the pointer name, or for `None` no part.
-    PointAt(Option<Part>),
+    PointAt(Option<PicturePart>),
     /// Sets a fixed speed, or for `None` the automatic pace.
     Speed(Option<Speed>),
     Select(Selection),

@@ -6,8 +6,8 @@ use crate::page::common::message::learn::{LearnMsg, TaskMsg};
 use crate::page::common::message::{Msg, exits};
 use crate::page::common::widgets::buttons::{Button, close_button, icon_button};
 use crate::page::common::widgets::icons;
-use raftglass_embed::Part;
-use raftglass_practice::{Kind, QuestionFilter};
+use raftglass_embed::PagePart;
+use raftglass_practice::{QuestionFilter, QuestionKind};
 use raftglass_text::learn::lessons::{self, Lesson};
 use raftglass_text::{self as text, Label, learn};
 use yew::{AttrValue, Callback, Classes, Html, classes, html};
@@ -89,7 +89,7 @@ pub fn checklist_item(text: Html, reached: bool) -> Html {
 
 /// Returns whether cards have buttons that open other tasks.
 pub fn shows_links() -> bool {
-    !options().hide.has(Part::Links) && exits::can_leave()
+    !options().hide.has(PagePart::Links) && exits::can_leave()
 }
 
 pub fn lesson_button(lesson: &'static Lesson) -> Button {
@@ -97,6 +97,6 @@ pub fn lesson_button(lesson: &'static Lesson) -> Button {
 }
 
 /// Returns the message that starts a series of exam questions of one kind.
-pub fn practice_msg(kind: Kind) -> Msg {
+pub fn practice_msg(kind: QuestionKind) -> Msg {
     LearnMsg::Practise(QuestionFilter { kind: Some(kind), ..QuestionFilter::default() }).into()
 }

@@ -18,7 +18,7 @@ use crate::page::common::widgets::copy_field::CopyField;
 use crate::page::common::widgets::memoized_component::on_click;
 use course_list::CourseList;
 use exam_printing::PrintableExam;
-use raftglass_practice::{Kind, Learner, QuestionFilter, Series, Skill};
+use raftglass_practice::{Learner, QuestionFilter, QuestionKind, Series, Skill};
 use raftglass_text::learn::challenges::{self, CHALLENGES, ChallengeCard};
 use raftglass_text::learn::lessons::{self, LESSONS, Lesson};
 use raftglass_text::learn::practice::user_study_quiz;
@@ -325,14 +325,14 @@ fn practice_list(learner: &Learner, on: &Callback<Msg>) -> Html {
             <p>{ practice_ui::ABOUT }</p>
             <p class="practice-start">{ any.primary().view(on) }</p>
             <ul class="lessons">
-                { for Kind::ALL.iter().map(|kind| practice_entry(*kind, learner).view(on)) }
-                { Entry::new(user_study_quiz::TITLE, user_study_quiz::ABOUT.as_str(), practice_msg(Kind::Study)).view(on) }
+                { for QuestionKind::ALL.iter().map(|kind| practice_entry(*kind, learner).view(on)) }
+                { Entry::new(user_study_quiz::TITLE, user_study_quiz::ABOUT.as_str(), practice_msg(QuestionKind::Study)).view(on) }
             </ul>
         </>
     }
 }
 
-fn practice_entry(kind: Kind, learner: &Learner) -> Entry {
+fn practice_entry(kind: QuestionKind, learner: &Learner) -> Entry {
     let skill = learner.skill(kind);
     let so_far =
         |skill: &Skill| practice_ui::so_far(practice::level(skill.level), skill.right(), skill.last.len());

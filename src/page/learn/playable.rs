@@ -29,7 +29,7 @@ pub fn sentence(view: &PlayableView) -> Html {
             <ul class="unseen" aria-label={stage::service::SERVICE}>
                 { for view.description.iter().map(|line| html! { <li>{ line }</li> }) }
             </ul>
-            <p class="outcome" role="status" hidden={options().hide.has(raftglass_embed::Part::Narration)}>
+            <p class="outcome" role="status" hidden={options().hide.has(raftglass_embed::PagePart::Narration)}>
                 { &view.sentence.sentence }{" "}{ citation(view.sentence.section) }
             </p>
         </>

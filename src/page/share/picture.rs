@@ -18,7 +18,7 @@ use raftglass_text::share::picture as text;
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::share::picture::{Clip, Picture, Refusal, picture_in_pieces, still, still_of_scene};
 use raftglass_view::stage::board::Plan;
-use raftglass_view::timeline::Kind;
+use raftglass_view::timeline::TimelineKind;
 use std::mem;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{AttrValue, Callback, Event, Html, TargetCast as _, html};
@@ -214,7 +214,7 @@ impl Part for TimeField {
 /// event if that would otherwise be out of range. All times are in milliseconds of virtual time.
 fn default_end(timeline: &Timeline, cursor: u64, length: u64) -> u64 {
     let marks = |kind| timeline.track().map_or(&[][..], |track| track.marks(kind));
-    let moments = Kind::ALL.into_iter().flat_map(marks).map(|mark| mark.place.at.0 / 1_000);
+    let moments = TimelineKind::ALL.into_iter().flat_map(marks).map(|mark| mark.place.at.0 / 1_000);
     match moments.filter(|moment| *moment <= cursor).max() {
         Some(last_mark) if last_mark + length < cursor => last_mark + length / 4,
         _ => cursor,

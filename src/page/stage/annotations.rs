@@ -12,7 +12,7 @@ use raftglass_view::learn::scene::Scene;
 use raftglass_view::panels::network::partition::Groups;
 use raftglass_view::stage::geometry::Ring;
 use raftglass_view::stage::lines_between_servers::px;
-use raftglass_view::stage::reason::Part;
+use raftglass_view::stage::reason::PicturePart;
 use yew::{Html, html};
 
 #[derive(Default)]
@@ -57,11 +57,11 @@ impl Annotations {
         ring: &Ring,
         scene: Option<&Scene>,
         prompted: Option<&PromptedAction>,
-        pointed: Option<Part>,
+        pointed: Option<PicturePart>,
     ) -> Html {
         html! {
             <>
-            if let Some(Part::Server(server)) = pointed {
+            if let Some(PicturePart::Server(server)) = pointed {
                 { highlights([server].into_iter().collect(), None, self.selected, ring) }
             } else if let Some(scene) = scene {
                 { highlights(scene.servers, prompted.map(|prompted| prompted.target), self.selected, ring) }

@@ -19,7 +19,7 @@ use raftglass_view::learn::scene::{Phase, Scene};
 use raftglass_view::learn::staging::is_staging;
 use raftglass_view::stage::narration::{Narrator, Story, is_stop};
 use raftglass_view::stage::pace::AutomaticPace;
-use raftglass_view::stage::reason::{Part, Reason};
+use raftglass_view::stage::reason::{PicturePart, Reason};
 use raftglass_view::stage::service::{LostWrite, is_violation_news};
 use sentence::{SentenceView, Words};
 use std::rc::Rc;
@@ -128,7 +128,7 @@ pub enum Request<'a> {
     /// Returns `true` if *Step* stops at a notification after the one with this number.
     HasStop(&'a World, u64),
     /// The pointer has entered or left words that name a part of the picture.
-    PointAt(Option<Part>),
+    PointAt(Option<PicturePart>),
 }
 
 /// The narration's marks on the ring and in the logs.

@@ -7,7 +7,7 @@ use raftglass_raft::{Index, ServerSet};
 use raftglass_view::common::server_names::Names;
 use raftglass_view::common::views::LogView;
 use raftglass_view::stage::narration::BeatView;
-use raftglass_view::stage::reason::{Grid, Part, Reason, ReasonWords};
+use raftglass_view::stage::reason::{Grid, PicturePart, Reason, ReasonWords};
 use raftglass_view::stage::service::LostWrite;
 use std::rc::Rc;
 use yew::{Html, html};
@@ -32,7 +32,7 @@ fn slot(words: ReasonWords, names: &Names) -> Html {
 pub struct Subjects {
     pub reason: Option<Rc<Reason>>,
     /// The part whose name is under the pointer.
-    pub pointed: Option<Part>,
+    pub pointed: Option<PicturePart>,
     pub beat: Option<BeatView>,
     pub lost_writes: Vec<LostWrite>,
 }
@@ -56,7 +56,7 @@ impl Subjects {
     /// Returns the marks in the logs, or `None` if there are none.
     pub fn overlay(&self) -> Option<Overlay> {
         let focus = match (self.pointed, self.beat.as_ref().and_then(BeatView::entry)) {
-            (Some(Part::Entries(_, (index, _))), _) | (_, Some((_, index))) => Some(index),
+            (Some(PicturePart::Entries(_, (index, _))), _) | (_, Some((_, index))) => Some(index),
             _ => self.reason.as_deref().and_then(Reason::focus),
         };
         (*self != Subjects::default()).then(|| Overlay { focus, marks: Rc::new(self.clone()) })
@@ -69,8 +69,10 @@ impl DrawOverLogs for Subjects {
             self.reason.as_ref().map(|reason| reason.log_marks(grid, logs).shapes).unwrap_or_default();
         marks.extend(self.pointed.and_then(|part| {
             let (server, span) = match part {
-                Part::Server(server) => (server, (Index(1), logs.get(server.position())?.last().index)),
-                Part::Entries(server, span) => (server, span),
+                PicturePart::Server(server) => {
+                    (server, (Index(1), logs.get(server.position())?.last().index))
+                }
+                PicturePart::Entries(server, span) => (server, span),
             };
             grid.outline("highlight", server.position(), span)
         }));

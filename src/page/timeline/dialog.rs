@@ -16,7 +16,7 @@ use crate::page::common::widgets::dialog;
 use crate::page::common::widgets::memoized_component::{on_click, on_event};
 use raftglass_sim::{Branch, BranchId, Micros, Place};
 use raftglass_text::{self, Label, timeline as text};
-use raftglass_view::timeline::{BranchNode, Kind, TreeLine, beside, tree};
+use raftglass_view::timeline::{BranchNode, TimelineKind, TreeLine, beside, tree};
 use std::cell::Cell;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
@@ -35,7 +35,7 @@ thread_local! {
 pub struct BranchesDialog {
     /// For each kind of timeline marker (election, crash, …): the count, whether there is one before the
     /// playhead, and whether there is one after it.
-    kinds: Vec<(Kind, usize, bool, bool)>,
+    kinds: Vec<(TimelineKind, usize, bool, bool)>,
     zoomed: bool,
     branches: Vec<BranchRow>,
     pub renaming: Option<BranchId>,
@@ -99,7 +99,7 @@ impl Timeline {
             return;
         }
         let position = Place::of(run.session.world());
-        let kinds = Kind::ALL.into_iter().map(|kind| {
+        let kinds = TimelineKind::ALL.into_iter().map(|kind| {
             let marks = self.marks(kind);
             let count = marks.iter().map(|mark| mark.count as usize).sum();
             (kind, count, beside(marks, position, false).is_some(), beside(marks, position, true).is_some())
@@ -197,7 +197,7 @@ fn draw(
     }
 }
 
-fn jump_row((kind, count, before, after): &(Kind, usize, bool, bool), on: &Callback<Msg>) -> Html {
+fn jump_row((kind, count, before, after): &(TimelineKind, usize, bool, bool), on: &Callback<Msg>) -> Html {
     let button = |forward: bool, label: Label, enabled: bool| {
         let msg = TimelineMsg::Jump { kind: Some(*kind), forward }.into();
         Button { name: text::go_to(*kind, forward).into(), class: "bare", enabled, ..Button::new(label, msg) }

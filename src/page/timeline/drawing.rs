@@ -7,7 +7,7 @@ use raftglass_sim::{BranchId, Journal, Place, World};
 use raftglass_text::timeline as text;
 use raftglass_view::common::sorting::sort_by_numbers;
 use raftglass_view::timeline::{
-    Band, Glyph, Kind, Lane, Mark, MarkTarget, Track, Tracks, Window, bands, glyphs, lanes, ticks,
+    Band, Glyph, Lane, Mark, MarkTarget, TimelineKind, Track, Tracks, Window, bands, glyphs, lanes, ticks,
 };
 use std::rc::Rc;
 use yew::AttrValue;
@@ -132,9 +132,9 @@ impl Timeline {
         let branches = self.branch_marks();
         let empty_track = Track::default();
         let track = self.track().unwrap_or(&empty_track);
-        let by_priority = Kind::ALL.into_iter().filter(|kind| *kind != Kind::Commit);
-        let marks =
-            by_priority.map(|kind| if kind == Kind::Branch { &branches[..] } else { track.marks(kind) });
+        let by_priority = TimelineKind::ALL.into_iter().filter(|kind| *kind != TimelineKind::Commit);
+        let marks = by_priority
+            .map(|kind| if kind == TimelineKind::Branch { &branches[..] } else { track.marks(kind) });
         let glyphs = glyphs(marks, window, width);
         let tooltips =
             glyphs.iter().map(|glyph| labels::mark(&glyph.mark, glyph.count, head.record()).into());
@@ -145,7 +145,7 @@ impl Timeline {
             end: window.x(head.now(), width) as i32,
             bands: bands(track.spans(), window.to, window, width).into(),
             tooltips: tooltips.collect(),
-            commits: ticks(track.marks(Kind::Commit), window, width, MIN_COMMIT_SPACING).into(),
+            commits: ticks(track.marks(TimelineKind::Commit), window, width, MIN_COMMIT_SPACING).into(),
             lanes: lanes(
                 self.other_branches.iter().map(|(id, fork, end)| (*id, fork.at, *end)),
                 BRANCH_LANES,
@@ -166,6 +166,6 @@ impl Timeline {
         let mut places: Vec<Place> = self.other_branches.iter().map(|(_, fork, _)| *fork).collect();
         sort_by_numbers(&mut places, |place| (place.events, place.at.0));
         places.dedup();
-        places.into_iter().map(|place| Mark::new(Kind::Branch, place, MarkTarget::Nothing)).collect()
+        places.into_iter().map(|place| Mark::new(TimelineKind::Branch, place, MarkTarget::Nothing)).collect()
     }
 }

@@ -5,7 +5,7 @@ use raftglass_run::travel::{Difference, RoleKind, Travel};
 use raftglass_sim::{BranchId, Record};
 use raftglass_text;
 use raftglass_text::{Label, timeline as text};
-use raftglass_view::timeline::{Kind, Mark, MarkTarget, Row};
+use raftglass_view::timeline::{Mark, MarkTarget, Row, TimelineKind};
 
 pub fn branch_name(travel: &Travel, branch: BranchId) -> String {
     match travel.history().branch(branch) {
@@ -23,8 +23,8 @@ pub fn mark(mark: &Mark, count: u32, record: &Record) -> String {
         (MarkTarget::Action(number), _) => {
             record.actions().get(number).map_or_else(String::new, |placed| text::action_name(&placed.action))
         }
-        (MarkTarget::Server(server), Kind::Restart) => text::restarted(server),
-        (MarkTarget::Server(server), Kind::Violation) => text::broken(server),
+        (MarkTarget::Server(server), TimelineKind::Restart) => text::restarted(server),
+        (MarkTarget::Server(server), TimelineKind::Violation) => text::broken(server),
         (MarkTarget::Server(server), _) => text::stopped(server),
         (MarkTarget::Nothing, _) => text::BRANCH_LEAVES.to_string(),
     };

@@ -8,7 +8,7 @@ use raftglass_script::script::DrivenCluster;
 use raftglass_sim::{Micros, Notification, Place, ReplayEnd};
 use raftglass_text::timeline as text;
 use raftglass_view::stage::narration::is_stop;
-use raftglass_view::timeline::{Glyph, Kind, Mark, Position, Window, beside};
+use raftglass_view::timeline::{Glyph, Mark, Position, TimelineKind, Window, beside};
 
 /// Maximum distance from an event's marker at which a press on the seek bar snaps to it, in CSS pixels.
 const SNAP_DISTANCE: f64 = 6.0;
@@ -215,20 +215,20 @@ impl Timeline {
         self.stale = true;
     }
 
-    pub(super) fn marks(&self, kind: Kind) -> &[Mark] {
+    pub(super) fn marks(&self, kind: TimelineKind) -> &[Mark] {
         match kind {
-            Kind::Branch => &self.drawing.branches,
+            TimelineKind::Branch => &self.drawing.branches,
             _ => self.track().map_or(&[], |track| track.marks(kind)),
         }
     }
 
     /// Seeks to the next or previous timeline marker of `kind`, or of any kind except commits if `kind` is
     /// `None`.
-    pub(super) fn jump_to_mark(&mut self, run: &mut RunState, kind: Option<Kind>, forward: bool) {
+    pub(super) fn jump_to_mark(&mut self, run: &mut RunState, kind: Option<TimelineKind>, forward: bool) {
         let position = Place::of(run.session.world());
-        let kinds: &[Kind] = match &kind {
+        let kinds: &[TimelineKind] = match &kind {
             Some(kind) => std::slice::from_ref(kind),
-            None => &Kind::ALL[..Kind::ALL.len() - 1],
+            None => &TimelineKind::ALL[..TimelineKind::ALL.len() - 1],
         };
         let found = kinds.iter().filter_map(|kind| beside(self.marks(*kind), position, forward));
         let key = |mark: &&Mark| (mark.place.events, mark.place.at);

@@ -13,7 +13,7 @@ use raftglass_sim::ReplayEnd;
 use raftglass_text::timeline as text;
 use raftglass_view::common::shape::one_decimal;
 use raftglass_view::common::views::term_colour;
-use raftglass_view::timeline::{Band, Glyph, Kind, Lane, Sign};
+use raftglass_view::timeline::{Band, Glyph, Lane, Sign, TimelineKind};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 use yew::{AttrValue, Callback, Html, KeyboardEvent, NodeRef, PointerEvent, TargetCast as _, html};
@@ -148,33 +148,33 @@ fn marker(glyph: &Glyph, title: &AttrValue) -> Html {
     }
 }
 
-fn class(kind: Kind) -> &'static str {
+fn class(kind: TimelineKind) -> &'static str {
     match kind {
-        Kind::Violation => "violation",
-        Kind::Crash => "crash",
-        Kind::Election => "election",
-        Kind::Branch => "branching",
-        Kind::Restart => "restart",
-        Kind::Action => "action",
-        Kind::Commit => "commit",
+        TimelineKind::Violation => "violation",
+        TimelineKind::Crash => "crash",
+        TimelineKind::Election => "election",
+        TimelineKind::Branch => "branching",
+        TimelineKind::Restart => "restart",
+        TimelineKind::Action => "action",
+        TimelineKind::Commit => "commit",
     }
 }
 
 /// Returns the SVG path of the icon for a kind of timeline marker, centred on the origin. Kinds differ in
 /// shape, not only in colour.
-fn shape(kind: Kind) -> &'static str {
+fn shape(kind: TimelineKind) -> &'static str {
     match kind {
-        Kind::Violation => "M0-6 6 0 0 6-6 0ZM0-3V1M0 2.6V3.4",
-        Kind::Crash => "M-4-4 4 4M4-4-4 4",
-        Kind::Election => "M-5 4.5V-3L-2.5 0 0-4.5 2.5 0 5-3V4.5Z",
-        Kind::Branch => "M-3-5V5M-3 3C-3-1 3 1 3-4M0.5-2 3-5 5.5-2",
-        Kind::Restart => "M4-1.5A4.2 4.2 0 1 0 3.4 2.6M4.6-5V-1.2H.8",
-        Kind::Action => "M-3.5-2H3.5L0 4Z",
-        Kind::Commit => "M0-4V4",
+        TimelineKind::Violation => "M0-6 6 0 0 6-6 0ZM0-3V1M0 2.6V3.4",
+        TimelineKind::Crash => "M-4-4 4 4M4-4-4 4",
+        TimelineKind::Election => "M-5 4.5V-3L-2.5 0 0-4.5 2.5 0 5-3V4.5Z",
+        TimelineKind::Branch => "M-3-5V5M-3 3C-3-1 3 1 3-4M0.5-2 3-5 5.5-2",
+        TimelineKind::Restart => "M4-1.5A4.2 4.2 0 1 0 3.4 2.6M4.6-5V-1.2H.8",
+        TimelineKind::Action => "M-3.5-2H3.5L0 4Z",
+        TimelineKind::Commit => "M0-4V4",
     }
 }
 
-pub fn legend_icon(kind: Kind) -> Html {
+pub fn legend_icon(kind: TimelineKind) -> Html {
     html! {
         <svg class="tl-picture" width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
             <g class={format!("tl-sign term-1 {}", class(kind))}><path d={shape(kind)} /></g>

@@ -4,15 +4,17 @@ use super::grammar::{Ask, Claim, closest_ask};
 use super::one_line;
 use super::parse::ParsedQuestion;
 use super::situation::leader;
-use raftglass_practice::Kind;
+use raftglass_practice::QuestionKind;
 use raftglass_text::learn::exam_solver::{self as messages, form};
 use raftglass_trace::quoted;
 
 /// Returns a sentence with the structured form that is closest to the question, and with what that form asks.
 /// The form has the question's own servers, and examples for the fields that the question lacks.
-pub(super) fn suggestion(parsed: &ParsedQuestion<'_>, kind: Option<Kind>) -> String {
+pub(super) fn suggestion(parsed: &ParsedQuestion<'_>, kind: Option<QuestionKind>) -> String {
     let has = |name: &str| parsed.object.get(name).is_some();
-    let kind = kind.or(has("timers").then_some(Kind::Timing)).or(has("message").then_some(Kind::Message));
+    let kind = kind
+        .or(has("timers").then_some(QuestionKind::Timing))
+        .or(has("message").then_some(QuestionKind::Message));
     let named = parsed.names.find(&parsed.question);
     let all = || named.iter().copied().chain(parsed.names.all());
     let leads = leader(&parsed.scene).or_else(|| all().next());
@@ -28,43 +30,49 @@ pub(super) fn suggestion(parsed: &ParsedQuestion<'_>, kind: Option<Kind>) -> Str
         if has("delays") { example("delays", "[]") } else { example("delay", "10") },
     ];
     let (meaning, kind, asks, fields) = match closest_ask(&parsed.question, kind).unwrap_or(Ask::Winners) {
-        Ask::Winners if kind == Some(Kind::Timing) => (form::TIMING, Kind::Timing, None, timing),
-        Ask::ElectionTime => (form::TIME, Kind::Timing, Some("time"), timing),
+        Ask::Winners if kind == Some(QuestionKind::Timing) => {
+            (form::TIMING, QuestionKind::Timing, None, timing)
+        }
+        Ask::ElectionTime => (form::TIME, QuestionKind::Timing, Some("time"), timing),
         Ask::Winners | Ask::Majority | Ask::ToleratedFailures | Ask::Whether(Claim::Wins) => {
-            (form::WINNERS, Kind::Elected, None, vec![servers])
+            (form::WINNERS, QuestionKind::Elected, None, vec![servers])
         }
         Ask::Voters | Ask::Whether(Claim::Votes) => {
-            (form::VOTERS, Kind::Elected, None, vec![candidate, servers])
+            (form::VOTERS, QuestionKind::Elected, None, vec![candidate, servers])
         }
-        Ask::CommitIndex => (form::COMMIT_INDEX, Kind::Committed, Some("commitIndex"), vec![leader, servers]),
+        Ask::CommitIndex => {
+            (form::COMMIT_INDEX, QuestionKind::Committed, Some("commitIndex"), vec![leader, servers])
+        }
         Ask::Committed | Ask::Whether(Claim::Committed) => {
-            (form::COMMITTED, Kind::Committed, None, vec![servers])
+            (form::COMMITTED, QuestionKind::Committed, None, vec![servers])
         }
         Ask::Committable | Ask::Whether(Claim::Committable) => {
-            (form::COMMITTABLE, Kind::Committed, Some("committable"), vec![servers])
+            (form::COMMITTABLE, QuestionKind::Committed, Some("committable"), vec![servers])
         }
         Ask::Lost | Ask::Safe | Ask::Whether(Claim::Lost) => {
-            (form::LOST, Kind::Committed, Some("lost"), vec![servers])
+            (form::LOST, QuestionKind::Committed, Some("lost"), vec![servers])
         }
         Ask::Possible => {
             let logs = example("options", r#"["1 1 2", "1 2 1"]"#);
             let fields = if parsed.scene.servers.is_empty() { vec![logs] } else { vec![servers, logs] };
-            (form::POSSIBLE, Kind::Possible, None, fields)
+            (form::POSSIBLE, QuestionKind::Possible, None, fields)
         }
         Ask::Reply => {
             let (from, to) = (name(parsed.names.all().nth(1), "S2"), name(parsed.names.all().next(), "S1"));
             let message = format!(
                 r#"{{"type": "RequestVote", "from": {from}, "to": {to}, "term": 3, "lastLogIndex": 2, "lastLogTerm": 1}}"#
             );
-            (form::REPLY, Kind::Message, None, vec![("message", message), servers])
+            (form::REPLY, QuestionKind::Message, None, vec![("message", message), servers])
         }
-        Ask::Refusals => (form::REFUSALS, Kind::Message, Some("refusals"), vec![leader, follower, servers]),
+        Ask::Refusals => {
+            (form::REFUSALS, QuestionKind::Message, Some("refusals"), vec![leader, follower, servers])
+        }
         Ask::NextIndex => {
-            (form::NEXT_INDEX, Kind::Message, Some("nextIndex"), vec![leader, follower, servers])
+            (form::NEXT_INDEX, QuestionKind::Message, Some("nextIndex"), vec![leader, follower, servers])
         }
         Ask::Statements => {
             let options = example("options", r#"["Entry 1 is committed."]"#);
-            (form::STATEMENTS, Kind::Statements, None, vec![servers, options])
+            (form::STATEMENTS, QuestionKind::Statements, None, vec![servers, options])
         }
     };
     let own = |name: &str| {

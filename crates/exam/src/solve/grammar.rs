@@ -6,7 +6,7 @@
 use super::conditions::Conditions;
 use super::pattern::Grammar;
 use super::text_parser::ServerNames;
-use raftglass_practice::Kind;
+use raftglass_practice::QuestionKind;
 use raftglass_text::learn::exam_solver as messages;
 use std::sync::LazyLock;
 
@@ -45,20 +45,24 @@ pub(super) enum Claim {
 
 impl Ask {
     /// Returns whether a question of `kind` can ask for this.
-    pub(super) fn fits(self, kind: Kind) -> bool {
+    pub(super) fn fits(self, kind: QuestionKind) -> bool {
         match self {
-            Ask::Winners => matches!(kind, Kind::Elected | Kind::Timing),
-            Ask::Voters => kind == Kind::Elected,
-            Ask::Majority | Ask::ToleratedFailures => matches!(kind, Kind::Elected | Kind::Committed),
-            Ask::CommitIndex | Ask::Committed | Ask::Committable | Ask::Lost | Ask::Safe => {
-                kind == Kind::Committed
+            Ask::Winners => matches!(kind, QuestionKind::Elected | QuestionKind::Timing),
+            Ask::Voters => kind == QuestionKind::Elected,
+            Ask::Majority | Ask::ToleratedFailures => {
+                matches!(kind, QuestionKind::Elected | QuestionKind::Committed)
             }
-            Ask::Possible => kind == Kind::Possible,
-            Ask::Reply | Ask::Refusals | Ask::NextIndex => kind == Kind::Message,
-            Ask::ElectionTime => kind == Kind::Timing,
-            Ask::Statements => kind == Kind::Statements,
-            Ask::Whether(Claim::Votes | Claim::Wins) => matches!(kind, Kind::Elected | Kind::Statements),
-            Ask::Whether(_) => matches!(kind, Kind::Committed | Kind::Statements),
+            Ask::CommitIndex | Ask::Committed | Ask::Committable | Ask::Lost | Ask::Safe => {
+                kind == QuestionKind::Committed
+            }
+            Ask::Possible => kind == QuestionKind::Possible,
+            Ask::Reply | Ask::Refusals | Ask::NextIndex => kind == QuestionKind::Message,
+            Ask::ElectionTime => kind == QuestionKind::Timing,
+            Ask::Statements => kind == QuestionKind::Statements,
+            Ask::Whether(Claim::Votes | Claim::Wins) => {
+                matches!(kind, QuestionKind::Elected | QuestionKind::Statements)
+            }
+            Ask::Whether(_) => matches!(kind, QuestionKind::Committed | QuestionKind::Statements),
         }
     }
 }
@@ -328,7 +332,7 @@ pub(super) fn read_question(
 }
 
 /// Returns the question that resembles `text` most. Used only to choose the example in a refusal.
-pub(super) fn closest_ask(text: &str, kind: Option<Kind>) -> Option<Ask> {
+pub(super) fn closest_ask(text: &str, kind: Option<QuestionKind>) -> Option<Ask> {
     QUESTIONS.closest(text, |ask| ask.is_some_and(|ask| kind.is_none_or(|kind| ask.fits(kind))))?
 }
 

@@ -5,7 +5,7 @@ use super::fields::source;
 use super::grammar::{Ask, Claim, read_entry, read_question};
 use super::parse::{ParsedQuestion, field};
 use super::situation::leader;
-use raftglass_practice::{Kind, Scene, ServerInScene, Statement, Timing};
+use raftglass_practice::{QuestionKind, Scene, ServerInScene, Statement, Timing};
 use raftglass_raft::{Backtracking, Body, Entry, EntryId, Index, Message, ServerId, ServerSet, Term};
 use raftglass_text::learn::exam_solver as messages;
 use raftglass_trace::Json;
@@ -56,17 +56,17 @@ pub(super) enum Assertion {
 }
 
 /// Returns the kind in the question's field `kind`. Fails if it is unknown or cannot be solved from fields.
-pub(super) fn stated_kind(object: &Json<'_>) -> Result<Option<Kind>, String> {
+pub(super) fn stated_kind(object: &Json<'_>) -> Result<Option<QuestionKind>, String> {
     let Some(name) = field(object, &["kind"]).and_then(Json::as_str) else { return Ok(None) };
-    match Kind::named(&name.trim().to_ascii_lowercase()) {
+    match QuestionKind::named(&name.trim().to_ascii_lowercase()) {
         None => Err(raftglass_text::learn::exams::no_kind(name)),
         Some(
-            kind @ (Kind::Elected
-            | Kind::Committed
-            | Kind::Possible
-            | Kind::Message
-            | Kind::Timing
-            | Kind::Statements),
+            kind @ (QuestionKind::Elected
+            | QuestionKind::Committed
+            | QuestionKind::Possible
+            | QuestionKind::Message
+            | QuestionKind::Timing
+            | QuestionKind::Statements),
         ) => Ok(Some(kind)),
         Some(kind) => Err(messages::unanswered(kind)),
     }
@@ -75,7 +75,7 @@ pub(super) fn stated_kind(object: &Json<'_>) -> Result<Option<Kind>, String> {
 /// Combines what the words ask for with the fields `asks` and `kind`. Fails if they disagree or say nothing.
 pub(super) fn resolve_ask(
     object: &Json<'_>,
-    kind: Option<Kind>,
+    kind: Option<QuestionKind>,
     in_words: Option<Ask>,
     conditions: &Conditions,
 ) -> Result<Ask, String> {
@@ -97,16 +97,16 @@ pub(super) fn resolve_ask(
         return Err(unused("asks"));
     }
     let by_kind = kind.map(|kind| match kind {
-        Kind::Elected if conditions.has("candidate") => Ask::Voters,
-        Kind::Elected | Kind::Timing => Ask::Winners,
-        Kind::Committed => Ask::Committed,
-        Kind::Possible => Ask::Possible,
-        Kind::Message if conditions.has("follower") => Ask::Refusals,
-        Kind::Message => Ask::Reply,
+        QuestionKind::Elected if conditions.has("candidate") => Ask::Voters,
+        QuestionKind::Elected | QuestionKind::Timing => Ask::Winners,
+        QuestionKind::Committed => Ask::Committed,
+        QuestionKind::Possible => Ask::Possible,
+        QuestionKind::Message if conditions.has("follower") => Ask::Refusals,
+        QuestionKind::Message => Ask::Reply,
         _ => Ask::Statements,
     });
     let ask = in_words.or(in_field).or(by_kind);
-    let ask = ask.ok_or_else(|| messages::no_kind_told(Kind::ALL.iter().map(|kind| kind.name())))?;
+    let ask = ask.ok_or_else(|| messages::no_kind_told(QuestionKind::ALL.iter().map(|kind| kind.name())))?;
     if kind.is_some_and(|kind| !ask.fits(kind)) { Err(unused("kind")) } else { Ok(ask) }
 }
 
@@ -114,12 +114,12 @@ pub(super) fn resolve_ask(
 /// information that the question lacks.
 pub(super) fn parse_query(
     parsed: &ParsedQuestion<'_>,
-    kind: Option<Kind>,
+    kind: Option<QuestionKind>,
     ask: Ask,
     conditions: &Conditions,
 ) -> Result<Query, String> {
     let scene = &parsed.scene;
-    let is_timed = kind.map_or_else(|| conditions.has("timed"), |kind| kind == Kind::Timing);
+    let is_timed = kind.map_or_else(|| conditions.has("timed"), |kind| kind == QuestionKind::Timing);
     if ask == Ask::ElectionTime || ask == Ask::Winners && is_timed {
         return parse_timing(parsed, ask, conditions).map(Query::Timing);
     }

@@ -15,7 +15,7 @@ use std::pin::Pin;
 #[derive(Clone, Copy, Debug)]
 pub struct Test {
     /// The part of the lab that the test belongs to.
-    pub part: Part,
+    pub part: SuitePart,
     /// The test's name in MIT's lab, such as `InitialElection`.
     pub name: &'static str,
     /// Number of servers.
@@ -31,7 +31,7 @@ pub struct Test {
 
 /// A part of the MIT Raft lab.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Part {
+pub enum SuitePart {
     /// Leader election: part 2A, called 3A since 2023.
     Elections,
     /// Log replication: part 2B, later called 3B.
@@ -40,17 +40,17 @@ pub enum Part {
     Persistence,
 }
 
-impl Part {
+impl SuitePart {
     /// All parts, in MIT's order.
-    pub const ALL: [Part; 3] = [Part::Elections, Part::Agreement, Part::Persistence];
+    pub const ALL: [SuitePart; 3] = [SuitePart::Elections, SuitePart::Agreement, SuitePart::Persistence];
 
     /// Returns MIT's label for the part of the lab, such as `2A`.
     #[must_use]
     pub const fn label(self) -> &'static str {
         match self {
-            Part::Elections => "2A",
-            Part::Agreement => "2B",
-            Part::Persistence => "2C",
+            SuitePart::Elections => "2A",
+            SuitePart::Agreement => "2B",
+            SuitePart::Persistence => "2C",
         }
     }
 }
@@ -117,7 +117,7 @@ macro_rules! suite {
     ($($part:ident $name:ident, $module:ident::$scenario:ident, $servers:literal, $reliable:ident, $restarts:ident, $lab:expr;)*) => {
         /// All tests of the MIT Raft lab, in MIT's order.
         pub const ALL: &[Test] = &[$(Test {
-            part: Part::$part,
+            part: SuitePart::$part,
             name: stringify!($name),
             servers: $servers,
             reliable: $reliable,

@@ -12,7 +12,7 @@ use crate::network::event_log::EventLog;
 use crate::network::step_log::StepLog;
 use crate::network::trace::{TRACE_EPOCH, format_trace};
 use crate::scenarios::harness::Lab;
-use crate::scenarios::suite::{Part, Report, Test};
+use crate::scenarios::suite::{Report, SuitePart, Test};
 use raftglass_trace::Fault;
 use std::rc::Rc;
 
@@ -63,7 +63,7 @@ impl Test {
         drop(lab);
         let mut trace = format_trace(&event_log, self.name, failure.is_some());
         let mut review = Review::of(&trace);
-        let unsaved = review.as_ref().filter(|_| self.part != Part::Persistence).and_then(unsaved_entry);
+        let unsaved = review.as_ref().filter(|_| self.part != SuitePart::Persistence).and_then(unsaved_entry);
         if unsaved.is_some() {
             // Before the part on persistence, saving only the term and the vote is no worse than saving nothing.
             event_log.remove_saves();

@@ -3,7 +3,7 @@
 use super::outcomes::{SAMPLE, too_frequent};
 use super::questions::questions;
 use raftglass_exam::Table;
-use raftglass_practice::{Kind, Learner, Level, Name, Prompt, Question, Quiz, Seed};
+use raftglass_practice::{Learner, Level, Name, Prompt, Question, QuestionKind, Quiz, Seed};
 use raftglass_raft::Body;
 use raftglass_sim::Generator;
 use raftglass_text::learn::practice_ui;
@@ -31,9 +31,13 @@ fn no_outcome_dominates_a_question_of_a_quiz() {
 fn the_first_quiz_has_no_log_entries() {
     let quiz = Quiz::of_chapter(1).expect("a quiz");
     for question in (0..Quiz::LENGTH).flat_map(|position| drawn(quiz.at(position)).take(20)) {
-        assert!(question.name.kind == Kind::Timing || question.is_vote_without_logs(), "{}", question.name);
         assert!(
-            question.name.kind == Kind::Timing
+            question.name.kind == QuestionKind::Timing || question.is_vote_without_logs(),
+            "{}",
+            question.name
+        );
+        assert!(
+            question.name.kind == QuestionKind::Timing
                 || Table::of(&question).is_some_and(|table| table.rows.len() == 5)
         );
     }
@@ -41,7 +45,7 @@ fn the_first_quiz_has_no_log_entries() {
 
 #[test]
 fn each_question_has_a_lesson_and_a_vote_has_one_with_an_election() {
-    for kind in Kind::ALL {
+    for kind in QuestionKind::ALL {
         assert!(Level::ALL.iter().all(|level| practice_ui::lesson(*kind, *level).is_some()), "{kind:?}");
         for question in questions(*kind).step_by(4) {
             let lesson = question.topic().and_then(practice_ui::lesson_on).expect("a lesson").name;

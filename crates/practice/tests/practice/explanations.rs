@@ -9,7 +9,7 @@ mod recording;
 
 use super::questions::questions;
 use claims::{CLAIMS, Values};
-use raftglass_practice::{Answer, Kind, Level, Name, Prompt, Question, Seed, Statement};
+use raftglass_practice::{Answer, Level, Name, Prompt, Question, QuestionKind, Seed, Statement};
 use raftglass_text::learn::practice as text;
 use recording::Run;
 use std::collections::BTreeMap;
@@ -82,7 +82,7 @@ fn question_faults(question: &Question) -> Vec<(String, String)> {
 #[test]
 fn explanations_mention_only_what_happens_in_their_run() {
     let mut examples = BTreeMap::new();
-    for question in Kind::ALL.iter().flat_map(|kind| questions(*kind)) {
+    for question in QuestionKind::ALL.iter().flat_map(|kind| questions(*kind)) {
         for (fault, text) in question_faults(&question) {
             examples.entry(fault).or_insert_with(|| format!("{}: {text}", question.name));
         }
@@ -92,7 +92,7 @@ fn explanations_mention_only_what_happens_in_their_run() {
 
 #[test]
 fn a_server_that_votes_before_its_timeout_is_no_candidate() {
-    let easy = |seed| Name { kind: Kind::Timing, level: Level::Easy, seed }.question();
+    let easy = |seed| Name { kind: QuestionKind::Timing, level: Level::Easy, seed }.question();
     let has_one_candidate = |question: &Question| matches!(&question.asked, Prompt::Timing(timing) if timing.votes[1].1.is_empty());
     let question = (0..50).filter_map(Seed::new).map(easy).find(has_one_candidate).expect("such a question");
     let rule = "resets its timer, so it never starts an election.";
@@ -105,7 +105,7 @@ fn a_server_that_votes_before_its_timeout_is_no_candidate() {
 #[test]
 fn statements_say_that_replication_stops_and_why_an_old_entry_is_committed() {
     let mut committed_before = 0;
-    for question in questions(Kind::Statements) {
+    for question in questions(QuestionKind::Statements) {
         let Prompt::Statements(all) = &question.asked else { panic!("{}", question.name) };
         assert!(text::assumed(&question).contains("no more entries are replicated"), "{}", question.name);
         for (stated, reason) in all.iter().zip(text::reasons(&question)) {

@@ -2,14 +2,14 @@
 
 use super::questions::{questions, with_seeds};
 use raftglass_exam::{Solved, json, solve};
-use raftglass_practice::{Kind, Question, Seed};
+use raftglass_practice::{Question, QuestionKind, Seed};
 use raftglass_text::{Language, set_language};
 
 /// Questions from university exams, each with an answer that was worked out by hand.
 const REFERENCE: &str = include_str!("reference.jsonl");
 
 /// Returns `count` questions of the first generator version, and as many of the newest.
-fn oldest_and_newest(kind: Kind, count: u64) -> impl Iterator<Item = Question> {
+fn oldest_and_newest(kind: QuestionKind, count: u64) -> impl Iterator<Item = Question> {
     with_seeds(kind, (0..count).filter_map(Seed::new).chain((0..count).map(Seed::newest)))
 }
 
@@ -104,7 +104,7 @@ fn reports_wrong_answer_in_file() {
 /// The solver must use only the state shown, so the marks are removed from the options.
 #[test]
 fn solves_generated_questions_correctly() {
-    for kind in Kind::ALL {
+    for kind in QuestionKind::ALL {
         for question in oldest_and_newest(*kind, 24) {
             let written = json(&question);
             let asked = written.replace(",\"right\":true", "").replace(",\"right\":false", "");
@@ -124,7 +124,7 @@ fn solves_generated_questions_correctly() {
 #[test]
 fn solves_questions_generated_in_chinese() {
     set_language(Language::Chinese.catalogue());
-    for kind in Kind::ALL {
+    for kind in QuestionKind::ALL {
         for question in oldest_and_newest(*kind, 12) {
             assert_eq!(solved(&json(&question))[0].wrong, None);
         }
@@ -321,7 +321,7 @@ fn refuses_fields_and_options_that_it_does_not_account_for() {
         let refusal = answer(fields).expect_err(fields);
         assert!(refusal.contains(named), "{refusal}");
     }
-    let story = json(&questions(Kind::Rule).next().expect("a question"));
+    let story = json(&questions(QuestionKind::Rule).next().expect("a question"));
     let edited =
         story.replace("A rule is changed", "No rule is changed").replace("There are", "There are not");
     assert!(solve(edited.as_bytes()).expect("valid JSON")[0].is_err(), "{edited}");

@@ -2,7 +2,7 @@
 
 use raftglass_exam::Exam;
 use raftglass_practice::{
-    AfterStory, Answer, Claim, Kind, Level, Name, Outcome, Prompt, Question, Seed, Statement,
+    AfterStory, Answer, Claim, Level, Name, Outcome, Prompt, Question, QuestionKind, Seed, Statement,
 };
 use raftglass_sim::Generator;
 use raftglass_text::learn::practice::cluster_size;
@@ -91,7 +91,7 @@ pub fn too_frequent(source: &str, questions: impl Iterator<Item = Question>) -> 
 }
 
 /// Returns an endless sequence of questions, drawn as the web app draws them.
-fn drawn(kind: Kind, level: Level) -> impl Iterator<Item = Question> {
+fn drawn(kind: QuestionKind, level: Level) -> impl Iterator<Item = Question> {
     let mut rng = Generator::new(1, b"outcomes", 0);
     std::iter::repeat_with(move || Name { kind, level, seed: Seed::draw(&mut rng) }.question())
 }
@@ -99,7 +99,7 @@ fn drawn(kind: Kind, level: Level) -> impl Iterator<Item = Question> {
 #[test]
 fn no_outcome_dominates_a_kind_and_level() {
     let mut faults = Vec::new();
-    for (kind, level) in Kind::ALL.iter().flat_map(|kind| Level::ALL.map(|level| (*kind, level))) {
+    for (kind, level) in QuestionKind::ALL.iter().flat_map(|kind| Level::ALL.map(|level| (*kind, level))) {
         let source = format!("{}-{}", kind.name(), level.number());
         faults.extend(too_frequent(&source, drawn(kind, level).take(SAMPLE)));
     }
@@ -112,7 +112,7 @@ fn no_outcome_dominates_a_kind_and_level() {
 fn no_outcome_dominates_a_long_exam() {
     let seed = Seed::draw(&mut Generator::new(1, b"outcomes", 0));
     let mut faults = Vec::new();
-    for kind in [Kind::Rule, Kind::Lost] {
+    for kind in [QuestionKind::Rule, QuestionKind::Lost] {
         let exam = Exam { questions: 40, kinds: vec![kind], level: Some(Level::Easy), ..Exam::new(seed) };
         faults.extend(too_frequent(
             &format!("exam of {}-1", kind.name()),

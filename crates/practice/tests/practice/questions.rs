@@ -5,7 +5,8 @@ use super::reference_solver;
 use raftglass_exam::json;
 use raftglass_practice::Misconception::*;
 use raftglass_practice::{
-    Answer, Answers, Choice, Claim, Kind, Level, Misconception, Name, Prompt, Question, Seed, ServerInScene,
+    Answer, Answers, Choice, Claim, Level, Misconception, Name, Prompt, Question, QuestionKind, Seed,
+    ServerInScene,
 };
 use raftglass_raft::{Durable, Index, Raft, Role};
 use raftglass_script::script::{self, LogEntry, Runner, Script};
@@ -16,26 +17,33 @@ use std::env;
 use std::sync::Mutex;
 
 /// Returns the number of questions to test for a kind. Kinds that need a search get fewer.
-fn count(kind: Kind) -> u64 {
+fn count(kind: QuestionKind) -> u64 {
     const DEFAULT_COUNT: u64 = 50;
     let asked = env::var("RAFTGLASS_PRACTICE_SEEDS").ok();
     let count =
         asked.map_or(DEFAULT_COUNT, |count| count.parse().expect("RAFTGLASS_PRACTICE_SEEDS is a number"));
-    if matches!(kind, Kind::Rule | Kind::Lost) { (count / 20).max(DEFAULT_COUNT) } else { count }
+    if matches!(kind, QuestionKind::Rule | QuestionKind::Lost) {
+        (count / 20).max(DEFAULT_COUNT)
+    } else {
+        count
+    }
 }
 
 /// Returns questions of a kind, cycling through the levels, from the newest generator version, from version 1 and,
 /// where it differs, from version 2.
-pub fn questions(kind: Kind) -> impl Iterator<Item = Question> {
+pub fn questions(kind: QuestionKind) -> impl Iterator<Item = Question> {
     let seed = |number| Seed::new(number).expect("a seed");
-    let changed = matches!(kind, Kind::Rule | Kind::Lost | Kind::Applied | Kind::Statements);
+    let changed = matches!(
+        kind,
+        QuestionKind::Rule | QuestionKind::Lost | QuestionKind::Applied | QuestionKind::Statements
+    );
     let newest = (0..count(kind)).map(Seed::newest);
     let second = (0..if changed { count(kind) / 2 } else { 0 }).map(move |number| seed(number).derive(0));
     with_seeds(kind, (0..count(kind)).map(seed).chain(second).chain(newest))
 }
 
 /// Returns the question of each seed, cycling through the levels.
-pub fn with_seeds(kind: Kind, seeds: impl Iterator<Item = Seed>) -> impl Iterator<Item = Question> {
+pub fn with_seeds(kind: QuestionKind, seeds: impl Iterator<Item = Seed>) -> impl Iterator<Item = Question> {
     seeds
         .zip(Level::ALL.into_iter().cycle())
         .map(move |(seed, level)| generate_once(Name { kind, level, seed }))
@@ -97,8 +105,10 @@ fn check(question: &Question) {
     // The cluster size must be visible in the table or stated in the text.
     let servers = world.servers().count();
     let is_counted = text::assumed(question).contains(&format!("There are {servers} servers."));
-    let must_state_size =
-        matches!(question.name.kind, Kind::Rule | Kind::Lost | Kind::Applied | Kind::Timing);
+    let must_state_size = matches!(
+        question.name.kind,
+        QuestionKind::Rule | QuestionKind::Lost | QuestionKind::Applied | QuestionKind::Timing
+    );
     assert!(
         is_counted
             || !must_state_size && (question.story.is_empty() || question.scene.servers.len() == servers),
@@ -203,7 +213,7 @@ fn check_options(question: &Question) {
 
 /// Checks all questions of a kind, and that each misconception in `expected` leads to a wrong answer in at
 /// least one.
-fn check_all(kind: Kind, mut expected: Vec<Misconception>) {
+fn check_all(kind: QuestionKind, mut expected: Vec<Misconception>) {
     for question in questions(kind) {
         check(&question);
         expected.retain(|misconception| question.mistakes.iter().all(|(known, _)| known != misconception));
@@ -217,7 +227,7 @@ fn check_all(kind: Kind, mut expected: Vec<Misconception>) {
 fn correct_options_are_spread_evenly_over_positions() {
     const QUESTIONS_PER_KIND: u64 = 120;
     let mut lost = [0_u64; 4];
-    for kind in Kind::ALL {
+    for kind in QuestionKind::ALL {
         // For each number of options: the number of questions, and how often each position is correct.
         let mut positions: BTreeMap<usize, (f64, Vec<f64>)> = BTreeMap::new();
         for number in 0..QUESTIONS_PER_KIND {
@@ -252,13 +262,16 @@ fn correct_options_are_spread_evenly_over_positions() {
 
 #[test]
 fn elected_questions_are_valid() {
-    check_all(Kind::Elected, vec![LongerLog, LastTermAlone, NewestLog, HighestTerm, MajorityOfRunning]);
+    check_all(
+        QuestionKind::Elected,
+        vec![LongerLog, LastTermAlone, NewestLog, HighestTerm, MajorityOfRunning],
+    );
 }
 
 #[test]
 fn committed_questions_are_valid() {
     check_all(
-        Kind::Committed,
+        QuestionKind::Committed,
         vec![StoredIsCommitted, LeaderDecides, AllMustStore, LeaderNotCounted, OldTermsAreLost],
     );
 }
@@ -266,7 +279,7 @@ fn committed_questions_are_valid() {
 #[test]
 fn possible_questions_are_valid() {
     check_all(
-        Kind::Possible,
+        QuestionKind::Possible,
         vec![
             NoTermWithoutEntry,
             StartsWithTermOne,
@@ -281,7 +294,7 @@ fn possible_questions_are_valid() {
 #[test]
 fn message_questions_are_valid() {
     check_all(
-        Kind::Message,
+        QuestionKind::Message,
         vec![
             RefusalKeepsTerm,
             VoteIsForGood,
@@ -303,28 +316,31 @@ fn message_questions_are_valid() {
 
 #[test]
 fn story_questions_are_valid() {
-    check_all(Kind::Story, vec![TakenIsKept, FirstLeaderWins, LastLeaderAlone, LeaderStays, TermIsForgotten]);
+    check_all(
+        QuestionKind::Story,
+        vec![TakenIsKept, FirstLeaderWins, LastLeaderAlone, LeaderStays, TermIsForgotten],
+    );
 }
 
 #[test]
 fn rule_questions_are_valid() {
-    check_all(Kind::Rule, vec![NothingBreaks, NamesTheDamage, TwoLeaders]);
+    check_all(QuestionKind::Rule, vec![NothingBreaks, NamesTheDamage, TwoLeaders]);
 }
 
 #[test]
 fn lost_questions_are_valid() {
-    check_all(Kind::Lost, vec![NothingBreaks, NamesTheDamage, TwoLeaders]);
+    check_all(QuestionKind::Lost, vec![NothingBreaks, NamesTheDamage, TwoLeaders]);
 }
 
 #[test]
 fn applied_questions_are_valid() {
-    check_all(Kind::Applied, vec![AppliedByAll, NeverAppliedAgain, AppliedByLeader]);
+    check_all(QuestionKind::Applied, vec![AppliedByAll, NeverAppliedAgain, AppliedByLeader]);
 }
 
 #[test]
 fn timing_questions_are_valid() {
     check_all(
-        Kind::Timing,
+        QuestionKind::Timing,
         vec![
             ReplyTakesNoTime,
             OwnVoteForgotten,
@@ -339,7 +355,7 @@ fn timing_questions_are_valid() {
 #[test]
 fn statements_questions_are_valid() {
     check_all(
-        Kind::Statements,
+        QuestionKind::Statements,
         vec![LongerLog, StoredIsCommitted, LeaderDecides, NewestLog, HighestTerm, LeaderStays],
     );
 }
@@ -354,11 +370,11 @@ fn each_misconception_has_a_name_and_an_explanation() {
 
 #[test]
 fn kind_names_and_level_numbers_round_trip() {
-    for kind in Kind::ALL {
-        assert_eq!(Kind::named(kind.name()), Some(*kind));
+    for kind in QuestionKind::ALL {
+        assert_eq!(QuestionKind::named(kind.name()), Some(*kind));
     }
     for level in Level::ALL {
         assert_eq!(Level::numbered(level.number()), Some(level));
     }
-    assert_eq!((Seed::new(Seed::LIMIT), Level::numbered(4), Kind::named("none")), (None, None, None));
+    assert_eq!((Seed::new(Seed::LIMIT), Level::numbered(4), QuestionKind::named("none")), (None, None, None));
 }

@@ -3,7 +3,8 @@
 use super::reference_solver;
 use raftglass_exam::{Exam, Table, key, seed_of_key, sheet, study_key};
 use raftglass_practice::{
-    AfterStory, Answer, Committed, Evidence, Kind, Level, Name, Prompt, Question, Scene, Seed, ServerInScene,
+    AfterStory, Answer, Committed, Evidence, Level, Name, Prompt, Question, QuestionKind, Scene, Seed,
+    ServerInScene,
 };
 use raftglass_raft::{Body, Index, ServerId, Term};
 use raftglass_text::learn::practice as text;
@@ -175,7 +176,7 @@ fn exams_can_be_answered_and_do_not_repeat_questions() {
 
 #[test]
 fn exams_of_one_kind_do_not_repeat_questions() {
-    for (seed, kind) in seeds().step_by(2).zip(Kind::ALL.iter().cycle()) {
+    for (seed, kind) in seeds().step_by(2).zip(QuestionKind::ALL.iter().cycle()) {
         let exam = Exam { kinds: vec![*kind], questions: 12, ..exam(seed) };
         check_sheet(&exam.select().versions[0], &format!("seed {seed}, {kind:?}"));
     }
@@ -184,7 +185,7 @@ fn exams_of_one_kind_do_not_repeat_questions() {
 #[test]
 fn released_statements_can_be_answered() {
     for (seed, level) in seeds().zip([Level::Medium, Level::Hard].into_iter().cycle()) {
-        let name = Name { kind: Kind::Statements, level, seed: Seed::new(seed).expect("a seed") };
+        let name = Name { kind: QuestionKind::Statements, level, seed: Seed::new(seed).expect("a seed") };
         check_sheet(&[name.question()], &name.to_string());
     }
 }
@@ -192,15 +193,21 @@ fn released_statements_can_be_answered() {
 /// Hard questions about a changed rule have ten different stories.
 #[test]
 fn unavoidable_repeats_are_reported() {
-    let exam = |questions| Exam { questions, kinds: vec![Kind::Rule], level: Some(Level::Hard), ..exam(1) };
+    let exam =
+        |questions| Exam { questions, kinds: vec![QuestionKind::Rule], level: Some(Level::Hard), ..exam(1) };
     assert!(!exam(6).select().repeats_questions());
     assert!(exam(11).select().repeats_questions());
 }
 
 #[test]
 fn key_starts_with_a_table_of_the_answers() {
-    let exam =
-        Exam { questions: 12, versions: 2, kinds: vec![Kind::Story, Kind::Applied], ..exam(71) }.select();
+    let exam = Exam {
+        questions: 12,
+        versions: 2,
+        kinds: vec![QuestionKind::Story, QuestionKind::Applied],
+        ..exam(71)
+    }
+    .select();
     let key = key(&exam);
     let (tables, _) = key.split_once("<section>").expect("the explanations");
     for (version, letter) in ['A', 'B'].into_iter().enumerate() {

@@ -2,7 +2,7 @@
 //! learners' notes; add a generator with the next version instead.
 
 use raftglass_exam::Exam;
-use raftglass_practice::{Kind, Level, Name, Question, Seed};
+use raftglass_practice::{Level, Name, Question, QuestionKind, Seed};
 use xxhash_rust::xxh64::xxh64;
 
 /// Hashes the `Debug` output of a question's scene and answers, with the types that the first digests
@@ -15,7 +15,7 @@ fn digest(question: &Question) -> u64 {
     xxh64(text.replace(", is_bare: false", "").as_bytes(), 0)
 }
 
-fn digest_line(kind: Kind, level: Level, seed: u64) -> String {
+fn digest_line(kind: QuestionKind, level: Level, seed: u64) -> String {
     let question = Name { kind, level, seed: Seed::new(seed).expect("a seed") }.question();
     format!("{} {:016x}", question.name, digest(&question))
 }
@@ -23,7 +23,7 @@ fn digest_line(kind: Kind, level: Level, seed: u64) -> String {
 #[test]
 fn questions_stay_the_same() {
     let seeds = [71, 48_392_017_465_512, 148_392_017_465_512, 248_392_017_465_512];
-    let all = Kind::ALL
+    let all = QuestionKind::ALL
         .iter()
         .flat_map(|kind| Level::ALL.map(|level| seeds.map(|seed| digest_line(*kind, level, seed))));
     let all: Vec<String> = all.flatten().collect();
@@ -32,7 +32,7 @@ fn questions_stay_the_same() {
 
 /// Returns one digest for each kind and level, which also covers the stories and the wrong answers.
 fn variant_digests(seeds: impl Iterator<Item = u64> + Clone) -> String {
-    let line = |kind: Kind, level: Level| {
+    let line = |kind: QuestionKind, level: Level| {
         let describe = |seed| {
             let question = Name { kind, level, seed: Seed::new(seed).expect("a seed") }.question();
             format!("{} {:?} {:?}", digest(&question), question.story, question.mistakes)
@@ -40,7 +40,7 @@ fn variant_digests(seeds: impl Iterator<Item = u64> + Clone) -> String {
         let all: String = seeds.clone().map(describe).collect();
         format!("{}-{} {:016x}\n", kind.name(), level.number(), xxh64(all.as_bytes(), 0))
     };
-    Kind::ALL.iter().flat_map(|kind| Level::ALL.map(|level| line(*kind, level))).collect()
+    QuestionKind::ALL.iter().flat_map(|kind| Level::ALL.map(|level| line(*kind, level))).collect()
 }
 
 /// Release 0.4.0 has versions 1 and 2. These seeds reach the variants of each kind and level.

@@ -3,7 +3,7 @@
 use super::reference_solver;
 use super::sheets::check_sheet;
 use raftglass_exam::{seed_of_key, traced_key, traced_sheet};
-use raftglass_practice::{Kind, Question, Seed, Traced};
+use raftglass_practice::{Question, QuestionKind, Seed, Traced};
 use raftglass_raft::{Index, Term};
 use raftglass_script::script::{self, Script};
 use raftglass_trace::Trace;
@@ -47,7 +47,7 @@ fn draw_and_check(trace: &Trace, number: u64, questions: usize) -> Vec<Traced> {
             let log: Vec<Term> = state.log.iter_from(Index(1)).map(|(_, entry)| entry.term).collect();
             assert_eq!((&server.log, state.may_have_more), (&log, false), "{}", test.events[*event].line);
         }
-        if question.name.kind != Kind::Message {
+        if question.name.kind != QuestionKind::Message {
             for (position, option) in question.options().iter().enumerate() {
                 let lines = question.before.iter().chain(&option.shows).cloned().collect();
                 assert!(script::run(&Script { lines }).is_ok(), "option {position} of {question:#?}");

@@ -1,7 +1,7 @@
 //! Tests that the computed answers to the quiz of the Raft user study agree with its authors' answers.
 
 use raftglass_exam::{points, study_key, study_sheet};
-use raftglass_practice::{Answer, Kind, Prompt, QuestionFilter, Series, Study};
+use raftglass_practice::{Answer, Prompt, QuestionFilter, QuestionKind, Series, Study};
 use raftglass_script::script::{self, Script};
 use raftglass_text::learn::practice as text;
 use raftglass_text::learn::practice::user_study_quiz;
@@ -30,7 +30,7 @@ fn runs_agree_with_the_authors() {
 #[test]
 fn quiz_questions_are_asked_in_order() {
     let filter: QuestionFilter = "study".parse().expect("a kind");
-    assert_eq!((filter.kind, filter.length()), (Some(Kind::Study), 7));
+    assert_eq!((filter.kind, filter.length()), (Some(QuestionKind::Study), 7));
     let mut series = Series::default();
     for question in Study::questions() {
         assert_eq!(filter.after(&series).seed, Some(question.name.seed));
@@ -39,7 +39,7 @@ fn quiz_questions_are_asked_in_order() {
     }
     assert_eq!(series.marks(), (7, 7));
     assert_eq!(series.to_string().parse::<Series>().map(|read| read.marks()), Ok((7, 7)));
-    assert!(!Kind::ALL.contains(&Kind::Study), "exams ask new questions");
+    assert!(!QuestionKind::ALL.contains(&QuestionKind::Study), "exams ask new questions");
 }
 
 #[test]

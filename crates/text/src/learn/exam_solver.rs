@@ -1,7 +1,7 @@
 //! The messages of `raftglass exam --solve`, which answers questions from a file.
 
 use crate::Label;
-use raftglass_practice::Kind;
+use raftglass_practice::QuestionKind;
 use raftglass_raft::{Index, ServerId};
 
 pub const NO_QUESTION: Label = label!("This file contains no questions.");
@@ -164,7 +164,7 @@ pub fn no_kind_told<'a>(kinds: impl Iterator<Item = &'a str>) -> String {
 
 /// Returns the error for a kind of exam question that can be solved only in the format of
 /// `raftglass exam --json`.
-pub fn unanswered(kind: Kind) -> String {
+pub fn unanswered(kind: QuestionKind) -> String {
     t!(
         "Questions of the kind “{kind}” are supported only in the format of raftglass exam --json.",
         kind = kind.name()

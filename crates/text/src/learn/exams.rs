@@ -1,7 +1,7 @@
 //! The printed exam, its answer key, and the messages of `raftglass exam`.
 
 use crate::{Label, Numbering};
-use raftglass_practice::{FilterError, Kind};
+use raftglass_practice::{FilterError, QuestionKind};
 use raftglass_trace::{Event, Test, Trace};
 
 pub const TITLE: Label = label!("Raft exam");
@@ -157,6 +157,6 @@ pub fn unwanted(error: &FilterError) -> String {
 
 /// Returns the error for an unknown kind of question.
 pub fn no_kind(word: &str) -> String {
-    let kinds: Vec<&str> = Kind::ALL.iter().map(|kind| kind.name()).collect();
+    let kinds: Vec<&str> = QuestionKind::ALL.iter().map(|kind| kind.name()).collect();
     t!("Unknown question kind “{word}”. The kinds are: {kinds}.", word, kinds = kinds.join(", "))
 }

@@ -18,27 +18,27 @@ use log_comparisons::log_with_gaps;
 pub use misconceptions::misconception;
 pub use option_feedback::reasons;
 use raftglass_practice::{
-    AfterStory, Answer, Applied, Claim, Committed, Elected, Forgotten, IncomingMessage, Kind, Level, Outcome,
-    Possible, Prompt, Question, Refusals, Statement, StoryEvent, Timing,
+    AfterStory, Answer, Applied, Claim, Committed, Elected, Forgotten, IncomingMessage, Level, Outcome,
+    Possible, Prompt, Question, QuestionKind, Refusals, Statement, StoryEvent, Timing,
 };
 use raftglass_raft::{Body, EntryId, Message, ServerSet, Term};
 use raftglass_script::script::{Condition, Fact, Line, LogEntry, ServerSelector, Step, Wait};
 use raftglass_sim::Action;
 
 /// Returns the title of a kind of exam question, such as “Who can be elected?”.
-pub fn kind(kind: Kind) -> Label {
+pub fn kind(kind: QuestionKind) -> Label {
     match kind {
-        Kind::Elected => label!("Who can be elected?"),
-        Kind::Committed => label!("What is committed?"),
-        Kind::Possible => label!("Can this log exist?"),
-        Kind::Message => label!("What does this message do?"),
-        Kind::Story => label!("How does this story end?"),
-        Kind::Rule => label!("What does a changed rule break?"),
-        Kind::Lost => label!("What breaks if a crash loses state?"),
-        Kind::Applied => label!("How often is it applied?"),
-        Kind::Timing => label!("Who wins this election?"),
-        Kind::Statements => label!("Which statements are true?"),
-        Kind::Study => user_study_quiz::TITLE,
+        QuestionKind::Elected => label!("Who can be elected?"),
+        QuestionKind::Committed => label!("What is committed?"),
+        QuestionKind::Possible => label!("Can this log exist?"),
+        QuestionKind::Message => label!("What does this message do?"),
+        QuestionKind::Story => label!("How does this story end?"),
+        QuestionKind::Rule => label!("What does a changed rule break?"),
+        QuestionKind::Lost => label!("What breaks if a crash loses state?"),
+        QuestionKind::Applied => label!("How often is it applied?"),
+        QuestionKind::Timing => label!("Who wins this election?"),
+        QuestionKind::Statements => label!("Which statements are true?"),
+        QuestionKind::Study => user_study_quiz::TITLE,
     }
 }
 

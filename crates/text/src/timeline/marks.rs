@@ -8,7 +8,7 @@ use raftglass_sim::Micros;
 /// The kind of a mark (an event's symbol) on the timeline, in order of priority: if only one fits, the first
 /// kind wins.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Kind {
+pub enum TimelineKind {
     Violation,
     Crash,
     Election,
@@ -20,41 +20,41 @@ pub enum Kind {
     Commit,
 }
 
-impl Kind {
+impl TimelineKind {
     /// All kinds of timeline marks, in order of priority.
-    pub const ALL: [Kind; 7] = [
-        Kind::Violation,
-        Kind::Crash,
-        Kind::Election,
-        Kind::Branch,
-        Kind::Restart,
-        Kind::Action,
-        Kind::Commit,
+    pub const ALL: [TimelineKind; 7] = [
+        TimelineKind::Violation,
+        TimelineKind::Crash,
+        TimelineKind::Election,
+        TimelineKind::Branch,
+        TimelineKind::Restart,
+        TimelineKind::Action,
+        TimelineKind::Commit,
     ];
 }
 
-pub fn mark_kind(kind: Kind) -> &'static str {
+pub fn mark_kind(kind: TimelineKind) -> &'static str {
     match kind {
-        Kind::Violation => t!("violation"),
-        Kind::Crash => t!("crash"),
-        Kind::Election => t!("election"),
-        Kind::Branch => t!("branch"),
-        Kind::Restart => t!("restart"),
-        Kind::Action => t!("action"),
-        Kind::Commit => t!("commit"),
+        TimelineKind::Violation => t!("violation"),
+        TimelineKind::Crash => t!("crash"),
+        TimelineKind::Election => t!("election"),
+        TimelineKind::Branch => t!("branch"),
+        TimelineKind::Restart => t!("restart"),
+        TimelineKind::Action => t!("action"),
+        TimelineKind::Commit => t!("commit"),
     }
 }
 
 /// Returns the plural name of a kind of timeline event, such as “Crashes”, as a heading.
-pub fn mark_kinds(kind: Kind) -> &'static str {
+pub fn mark_kinds(kind: TimelineKind) -> &'static str {
     match kind {
-        Kind::Violation => t!("Violations"),
-        Kind::Crash => t!("Crashes"),
-        Kind::Election => t!("Elections"),
-        Kind::Branch => t!("Branches"),
-        Kind::Restart => t!("Restarts"),
-        Kind::Action => t!("Actions"),
-        Kind::Commit => t!("Commits"),
+        TimelineKind::Violation => t!("Violations"),
+        TimelineKind::Crash => t!("Crashes"),
+        TimelineKind::Election => t!("Elections"),
+        TimelineKind::Branch => t!("Branches"),
+        TimelineKind::Restart => t!("Restarts"),
+        TimelineKind::Action => t!("Actions"),
+        TimelineKind::Commit => t!("Commits"),
     }
 }
 
@@ -62,14 +62,14 @@ pub const MARK_BEFORE: Label = label!("‹");
 pub const MARK_AFTER: Label = label!("›");
 
 /// Returns the label of the button that seeks to the next or previous timeline event of a kind.
-pub fn go_to(kind: Kind, forward: bool) -> String {
+pub fn go_to(kind: TimelineKind, forward: bool) -> String {
     let kind = mark_kind(kind);
     if forward { t!("Next {kind}", kind) } else { t!("Previous {kind}", kind) }
 }
 
 /// Returns the notice that the timeline has no further event of `kind` (`None`: of any kind) in this
 /// direction.
-pub fn no_more(kind: Option<Kind>, forward: bool) -> String {
+pub fn no_more(kind: Option<TimelineKind>, forward: bool) -> String {
     let kind = kind.map_or(t!("marker"), mark_kind);
     if forward {
         t!("There is no {kind} after this point.", kind)

@@ -8,7 +8,7 @@ mod tests;
 pub use status::CourseStatus;
 
 use super::task::TaskNote;
-use raftglass_practice::{Kind, Level, Name, QuestionFilter, Quiz, Series};
+use raftglass_practice::{Level, Name, QuestionFilter, QuestionKind, Quiz, Series};
 use raftglass_text::learn::challenges::ChallengeCard;
 use raftglass_text::learn::course as text;
 use raftglass_text::learn::lessons::Lesson;
@@ -23,7 +23,7 @@ pub struct Chapter {
     lessons: &'static [&'static str],
     /// The only kind of question that the chapter's [`Quiz`] had in releases 0.3.0 and 0.4.0, or `None` if it
     /// has no quiz. Stored progress names the quiz after it.
-    questions: Option<Kind>,
+    questions: Option<QuestionKind>,
     challenges: &'static [&'static str],
     optional_lessons: &'static [&'static str],
     /// The first one was a numbered step in releases 0.3.0 and 0.4.0.
@@ -34,7 +34,7 @@ pub static CHAPTERS: [Chapter; 5] = [
     Chapter {
         title: text::ELECTIONS,
         lessons: &["first-election", "split-vote", "timing"],
-        questions: Some(Kind::Timing),
+        questions: Some(QuestionKind::Timing),
         challenges: &["stale-vote"],
         optional_lessons: &["disruptive-server"],
         optional_challenges: &[
@@ -49,7 +49,7 @@ pub static CHAPTERS: [Chapter; 5] = [
     Chapter {
         title: text::LOG_REPLICATION,
         lessons: &["one-entry", "follower-returns", "minority-leader"],
-        questions: Some(Kind::Story),
+        questions: Some(QuestionKind::Story),
         challenges: &["missed-entry"],
         optional_lessons: &["crashes"],
         optional_challenges: &["two-replies", "lost-tail"],
@@ -57,7 +57,7 @@ pub static CHAPTERS: [Chapter; 5] = [
     Chapter {
         title: text::SAFETY,
         lessons: &["election-restriction", "figure-8", "figure-8-e"],
-        questions: Some(Kind::Elected),
+        questions: Some(QuestionKind::Elected),
         challenges: &["unchecked-log", "early-commit"],
         optional_lessons: &["shared-voter", "figure-7", "crashed-leader", "no-op"],
         optional_challenges: &["old-entry", "behind", "figure-7", "majority-lost"],
@@ -65,7 +65,7 @@ pub static CHAPTERS: [Chapter; 5] = [
     Chapter {
         title: text::PERSISTENCE_AND_CLIENTS,
         lessons: &["forgotten-vote", "saved-too-late", "counted-twice", "no-reply", "old-read"],
-        questions: Some(Kind::Message),
+        questions: Some(QuestionKind::Message),
         challenges: &["stale-read"],
         optional_lessons: &[],
         optional_challenges: &[
@@ -236,7 +236,9 @@ impl Step {
         match self {
             Step::Lesson(lesson) => lesson.name.to_owned(),
             Step::Challenge(card) => card.name.to_owned(),
-            Step::Questions(chapter) => format!("questions-{}", chapter.questions.map_or("", Kind::name)),
+            Step::Questions(chapter) => {
+                format!("questions-{}", chapter.questions.map_or("", QuestionKind::name))
+            }
             Step::Rules => "rules".to_owned(),
             Step::WriteRaft => "write-raft".to_owned(),
         }

@@ -27,7 +27,7 @@ use super::task::TaskKind;
 use super::task_run::{Effect, TaskRun};
 use super::visit::Visit;
 use figure::FigureState;
-use raftglass_embed::{Options, PRACTICE, Part, RULES, ScriptSource};
+use raftglass_embed::{Options, PRACTICE, PagePart, RULES, ScriptSource};
 use raftglass_node::store::Storage;
 use raftglass_practice::QuestionFilter;
 use raftglass_run::Session;
@@ -162,7 +162,7 @@ impl Learning {
     }
 
     fn shows_exits(&self) -> bool {
-        !self.options.hide.has(Part::Exits)
+        !self.options.hide.has(PagePart::Exits)
     }
 
     /// Returns the player unless its script has ended or was stopped.

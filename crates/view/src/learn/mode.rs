@@ -1,6 +1,6 @@
 //! Decides what a script is: how it is shown, resumed and ended.
 
-use raftglass_embed::{Options, Part, Persist, SCRIPT_END};
+use raftglass_embed::{Options, PagePart, Persist, SCRIPT_END};
 use raftglass_run::share::has_narration;
 use raftglass_script::script::{Concept, Detail, Line, Script, Subject};
 use raftglass_sim::Micros;
@@ -146,7 +146,7 @@ impl Mode {
             Resume::Cluster
         } else if end != End::Unchanged
             || matches!(origin, Origin::Rules | Origin::Playable)
-            || options.hide.has(Part::Exits)
+            || options.hide.has(PagePart::Exits)
         {
             Resume::Always
         } else {

@@ -5,7 +5,7 @@ use super::mode::{Mode, Origin, Resume};
 use crate::learn::lesson_bookmark::Bookmark;
 use crate::learn::task::TaskKind;
 use raftglass_embed::{Options, SCRIPT_END};
-use raftglass_practice::{Kind, Question, QuestionFilter, Series};
+use raftglass_practice::{Question, QuestionFilter, QuestionKind, Series};
 use raftglass_run::RunId;
 use raftglass_script::script::{Challenge, Line, Script};
 use raftglass_sim::{Invariant, Micros};
@@ -309,7 +309,7 @@ impl PosedQuestion {
     }
 
     pub fn kind(&self) -> TaskKind {
-        if self.question.name.kind == Kind::Study { TaskKind::StudyQuiz } else { TaskKind::Question }
+        if self.question.name.kind == QuestionKind::Study { TaskKind::StudyQuiz } else { TaskKind::Question }
     }
 
     /// Returns this question's entry in `traced`, if it is about a trace.

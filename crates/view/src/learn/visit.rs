@@ -15,7 +15,7 @@ pub use super::script_origin::{file_name, is_outdated};
 use super::script_origin::{has_user_actions, was_edited};
 use super::script_start::{Launch, LoadedChallenge, Placement, ScriptStart, Task};
 use super::task::TaskNote;
-use raftglass_embed::{Options, Part, ScriptSource};
+use raftglass_embed::{Options, PagePart, ScriptSource};
 use raftglass_practice::student_result::name_of_file;
 use raftglass_run::RunId;
 use raftglass_script::script::{Challenge, Script};
@@ -187,7 +187,7 @@ impl Launch {
                 });
             }
             // An iframe's URL does not change when the user goes on to another task, which then resumes by itself.
-            if !owns_url && open_task.is_some() && !options.hide.has(Part::Exits) {
+            if !owns_url && open_task.is_some() && !options.hide.has(PagePart::Exits) {
                 return Some(StoredRun::Reopen);
             }
             if resume == Resume::Always && platform.task_of(run).is_some() && has_own_work(platform, run) {

@@ -9,6 +9,6 @@ mod window;
 pub use crate::common::virtual_scrolling::{Rows, VisibleRows};
 pub use crate::common::why;
 pub use filter::Filter;
-pub use kinds::{Kind, Kinds, about, classified};
+pub use kinds::{EventCategory, Kinds, about, classified};
 pub use line::{EventLine, Occurrence};
 pub use window::{EventWindow, Side};

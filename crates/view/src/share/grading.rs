@@ -14,7 +14,7 @@ pub use error::GradeError;
 pub use table::{Table, Tally};
 
 use raftglass_practice::student_result::{self, AnswerKey, Reached, Uncheckable};
-use raftglass_practice::{Kind, QuestionFilter, Series};
+use raftglass_practice::{QuestionFilter, QuestionKind, Series};
 use raftglass_script::script::Script;
 use raftglass_text::cli;
 use raftglass_text::learn::lessons::questions_right;
@@ -178,8 +178,8 @@ fn check_questions(series: &Series, filter: QuestionFilter) -> Result<(), GradeE
     }
     for (index, (name, _)) in series.given().enumerate() {
         // The study's quiz is asked only by name, and a seed selects only the first question.
-        let fits = filter.kind.map_or(name.kind != Kind::Study, |kind| kind == name.kind)
-            && (name.kind == Kind::Study || filter.level.is_none_or(|level| level == name.level))
+        let fits = filter.kind.map_or(name.kind != QuestionKind::Study, |kind| kind == name.kind)
+            && (name.kind == QuestionKind::Study || filter.level.is_none_or(|level| level == name.level))
             && filter.quiz.is_none_or(|quiz| quiz.at(index).allows(name))
             && (index > 0 || filter.seed.is_none_or(|seed| seed == name.seed));
         if !fits {

@@ -18,7 +18,7 @@ mod wording;
 pub(super) use from_world::has_slow_disk;
 pub use grid::Grid;
 pub use log_marks::LogMarks;
-pub use mentions::{Mention, Part, mentions};
+pub use mentions::{Mention, PicturePart, mentions};
 pub(super) use repair::{earlier_rejections, truncation_before};
 pub use wording::ReasonWords;
 

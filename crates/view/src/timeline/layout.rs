@@ -1,6 +1,6 @@
 //! Lays out marks, commit ticks and term bands on the timeline strip, merging those that would overlap.
 
-use super::marks::{Kind, Mark, MarkTarget};
+use super::marks::{Mark, MarkTarget, TimelineKind};
 use super::spans::{Span, Spans};
 use super::window::Window;
 use raftglass_raft::Term;
@@ -20,7 +20,7 @@ pub struct Glyph {
 /// The icon that a [`Glyph`] shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Sign {
-    Kind(Kind),
+    Kind(TimelineKind),
     /// An election, drawn in the colour of its term.
     Elected(Term),
 }
@@ -127,27 +127,27 @@ mod tests {
         Place { at: Micros::from_millis(millis), events: millis }
     }
 
-    fn marks(kind: Kind, millis: &[u64]) -> Vec<Mark> {
+    fn marks(kind: TimelineKind, millis: &[u64]) -> Vec<Mark> {
         millis.iter().map(|millis| Mark::new(kind, place(*millis), MarkTarget::Nothing)).collect()
     }
 
     #[test]
     fn glyphs_never_overlap_and_the_more_important_wins() {
-        let crashes = marks(Kind::Crash, &[100, 500]);
-        let restarts = marks(Kind::Restart, &[105, 109, 113, 300, 491, 800]);
+        let crashes = marks(TimelineKind::Crash, &[100, 500]);
+        let restarts = marks(TimelineKind::Restart, &[105, 109, 113, 300, 491, 800]);
         let drawn = glyphs([&crashes[..], &restarts[..]], WINDOW, 1000.0);
         let actual: Vec<_> = drawn.iter().map(|glyph| (glyph.x, glyph.mark.kind, glyph.count)).collect();
         assert_eq!(
             actual,
             [
-                (100.0, Kind::Crash, 3),
-                (113.0, Kind::Restart, 1),
-                (300.0, Kind::Restart, 1),
-                (500.0, Kind::Crash, 2),
-                (800.0, Kind::Restart, 1)
+                (100.0, TimelineKind::Crash, 3),
+                (113.0, TimelineKind::Restart, 1),
+                (300.0, TimelineKind::Restart, 1),
+                (500.0, TimelineKind::Crash, 2),
+                (800.0, TimelineKind::Restart, 1)
             ]
         );
-        let dense = marks(Kind::Restart, &(0..1000).collect::<Vec<_>>());
+        let dense = marks(TimelineKind::Restart, &(0..1000).collect::<Vec<_>>());
         let drawn = glyphs([&dense[..]], WINDOW, 400.0);
         assert!(drawn.windows(2).all(|pair| pair[1].x - pair[0].x >= GLYPH_WIDTH));
         assert_eq!(drawn.iter().map(|glyph| glyph.count).sum::<u32>(), 1000);
@@ -155,7 +155,7 @@ mod tests {
 
     #[test]
     fn ticks_keep_their_minimum_gap() {
-        let commits = marks(Kind::Commit, &(0..=1000).collect::<Vec<_>>());
+        let commits = marks(TimelineKind::Commit, &(0..=1000).collect::<Vec<_>>());
         let drawn = ticks(&commits, WINDOW, 300.0, 3);
         assert_eq!(drawn.len(), 101);
         assert!(drawn.windows(2).all(|pair| pair[1] - pair[0] >= 3));

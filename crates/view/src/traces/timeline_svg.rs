@@ -11,7 +11,7 @@ use crate::timeline::{State, Stretch, Track, Window};
 use raftglass_raft::{ServerId, Term};
 use raftglass_sim::Micros;
 use raftglass_text::panels::diagram::{Key, key};
-use raftglass_text::timeline::{Kind, mark_kind};
+use raftglass_text::timeline::{TimelineKind, mark_kind};
 use raftglass_text::{self as text, traces};
 use raftglass_trace::{EventKind, Judgement, Note, Test, Verdict};
 use std::collections::{BTreeMap, VecDeque};
@@ -366,7 +366,7 @@ fn tooltip(kind: MarkKind) -> Option<&'static str> {
     Some(match kind {
         MarkKind::Violation => traces::WRONG.as_str(),
         MarkKind::Crash => key(Key::Crash),
-        MarkKind::Restart => mark_kind(Kind::Restart),
+        MarkKind::Restart => mark_kind(TimelineKind::Restart),
         MarkKind::Elected => key(Key::Elected),
         MarkKind::TimedOut => key(Key::Timeout),
         MarkKind::Deposed => traces::STEPS_DOWN.as_str(),

@@ -4,7 +4,7 @@
 
 use super::test_result::{Outcome, RESULT_SEPARATOR, TestResult};
 use crate::learn::progress::LabPart;
-use raftglass_lab::{ALL, Part, schedules};
+use raftglass_lab::{ALL, SuitePart, schedules};
 use raftglass_text::{lab, truncated, write_raft::results as text};
 use std::fmt::Write as _;
 use std::ops::Range;
@@ -24,9 +24,9 @@ pub fn name_of(test: usize) -> &'static str {
 #[must_use]
 pub fn part_of(test: usize) -> LabPart {
     match ALL.get(test).map(|test| test.part) {
-        Some(Part::Elections) => LabPart::Elections,
-        Some(Part::Agreement) => LabPart::Agreement,
-        Some(Part::Persistence) => LabPart::Persistence,
+        Some(SuitePart::Elections) => LabPart::Elections,
+        Some(SuitePart::Agreement) => LabPart::Agreement,
+        Some(SuitePart::Persistence) => LabPart::Persistence,
         None => LabPart::Safety,
     }
 }

@@ -51,11 +51,11 @@ impl OpenRun {
         let marks = self
             .narration
             .as_ref()
-            .filter(|_| shows(embed::Part::Narration))
+            .filter(|_| shows(embed::PagePart::Narration))
             .map(|narration| narration.marks());
         html! {
             <>
-                if shows(embed::Part::Head) && (has_transport || !options.embed) {
+                if shows(embed::PagePart::Head) && (has_transport || !options.embed) {
                     { part(self.header(dark, offers_course, options)) }
                 }
                 <div class="notices">
@@ -67,11 +67,11 @@ impl OpenRun {
                     <div class="scene">
                         { part(self.ring(marks)) }
                         <div class="column">
-                            <div class="texts">{ self.texts(shows(embed::Part::Narration)) }</div>
+                            <div class="texts">{ self.texts(shows(embed::PagePart::Narration)) }</div>
                             if self.shows_logs() && !self.hides_ring() {
                                 <Logs ..self.logs(marks) />
                             }
-                            if shows(embed::Part::Narration) {
+                            if shows(embed::PagePart::Narration) {
                                 <div class="reason-slot">{ marks.map(|marks| marks.words.clone()) }</div>
                             }
                             { self.card() }
@@ -85,15 +85,15 @@ impl OpenRun {
                 }
                 if is_playable {
                     { self.slot(Slot::FigureBar) }
-                } else if has_bar && shows(embed::Part::Command) {
-                    { part(self.action_bar(shows(embed::Part::Controls))) }
+                } else if has_bar && shows(embed::PagePart::Command) {
+                    { part(self.action_bar(shows(embed::PagePart::Controls))) }
                 }
-                if has_transport && shows(embed::Part::Controls) {
+                if has_transport && shows(embed::PagePart::Controls) {
                     <section class="deck" aria-label={text::CONTROLS}>
                         { part(Controls { playback: self.playback, can_be_automatic: !self.is_guided(), stands_still, on: self.on.clone() }) }
                     </section>
                 }
-                if has_bar && has_transport && shows(embed::Part::Timeline) {
+                if has_bar && has_transport && shows(embed::PagePart::Timeline) {
                     <section class="strip" aria-label={text::TIMELINE}>
                         { self.slot(Slot::Timeline(&self.timeline)) }
                     </section>
@@ -135,7 +135,7 @@ impl OpenRun {
         let in_lesson = self.scene().is_some_and(Scene::is_lesson);
         // In an iframe, *Inspect* only closes panels that the reader has opened.
         let has_inspect = !options.embed || self.panels_open && options.panels.is_none();
-        let has_link = !options.hide.has(embed::Part::Links) && !options.hide.has(embed::Part::Exits);
+        let has_link = !options.hide.has(embed::PagePart::Links) && !options.hide.has(embed::PagePart::Exits);
         Header {
             reduced: (in_task || options.embed) && !self.panels_open,
             // *Details* has the legend, and the introduction explains the picture itself.

@@ -70,7 +70,7 @@ pub fn options() -> Options {
 
 /// Returns `false` with `hide=exits`, with which a host page grades its task. See also `exits::can_leave`.
 pub fn shows_exits() -> bool {
-    !options().hide.has(embed::Part::Exits)
+    !options().hide.has(embed::PagePart::Exits)
 }
 
 /// Returns whether the page shows the script that a teacher has packed into it, so that its reader is a student.

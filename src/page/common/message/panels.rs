@@ -5,7 +5,7 @@ use raftglass_script::script::Script;
 use raftglass_script::search::{Answer, SearchProgress};
 use raftglass_sim::Span;
 use raftglass_sim::chaos::Dose;
-use raftglass_text::panels::events::Kind;
+use raftglass_text::panels::events::EventCategory;
 use raftglass_view::learn::script_start::PlayMode;
 use raftglass_view::panels::network::knobs::Knob;
 use std::rc::Rc;
@@ -62,7 +62,7 @@ pub enum DiagramMsg {
 #[derive(Debug)]
 pub enum EventsMsg {
     /// Shows or hides the events of one kind.
-    ToggleKind(Kind),
+    ToggleKind(EventCategory),
     /// Lists only the events of this server; `None` lists those of all servers.
     FilterServer(Option<ServerId>),
     /// Lists only the events that contain these words.

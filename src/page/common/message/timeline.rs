@@ -2,7 +2,7 @@
 
 use raftglass_run::travel::Stride;
 use raftglass_sim::{BranchId, Micros, ReplayEnd};
-use raftglass_text::timeline::Kind;
+use raftglass_text::timeline::TimelineKind;
 use raftglass_view::stage::geometry::{Point, Ring};
 use std::rc::Rc;
 
@@ -44,7 +44,7 @@ pub enum TimelineMsg {
     Now,
     /// Seeks to the next or previous marker of a kind. Without a kind, seeks to any marker except a commit.
     Jump {
-        kind: Option<Kind>,
+        kind: Option<TimelineKind>,
         forward: bool,
     },
     Undo,

@@ -10,7 +10,7 @@ use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::citation::citation;
 use crate::page::common::widgets::memoized_component::{on_click, on_event};
 use crate::page::learn::card::{Card, digit_key, lesson_button, shows_links};
-use raftglass_practice::{Answer, Answers, Claim, Kind, Prompt};
+use raftglass_practice::{Answer, Answers, Claim, Prompt, QuestionKind};
 use raftglass_text::learn::practice::log_markup::with_marked_logs;
 use raftglass_text::learn::{exams, lessons, practice as text, practice_ui};
 use raftglass_text::panels::{safety, scripts};
@@ -36,7 +36,7 @@ impl QuestionView {
         let reasons = answer.as_ref().map(|_| text::reasons(question)).unwrap_or_default();
         let option_reasons =
             answer.as_ref().map(|answer| self.option_reasons(answer, &reasons)).unwrap_or_default();
-        let level = (question.name.kind != Kind::Study).then(|| text::level(question.name.level));
+        let level = (question.name.kind != QuestionKind::Study).then(|| text::level(question.name.level));
         Card {
             is_earlier: false,
             class: classes!("practice", layout, answer.is_none().then_some("asks")),

@@ -9,7 +9,7 @@ use crate::page::common::preferences;
 use crate::page::learn::progress_storage;
 use raftglass_embed::{Options, SCRIPT_END, Speed};
 use raftglass_practice::{
-    self as practice, Kind, Name, NextQuestion, Prompt, Question, QuestionFilter, Quiz, Seed, Series,
+    self as practice, Name, NextQuestion, Prompt, Question, QuestionFilter, QuestionKind, Quiz, Seed, Series,
 };
 use raftglass_run::RunId;
 use raftglass_script::script::{Condition, Line, Script, Step};
@@ -174,7 +174,7 @@ const MAX_ATTEMPTS: usize = 30;
 
 /// Returns the job that generates a question which matches the filter and suits the learner. `last` is the kind of
 /// the previous question.
-pub fn generation(filter: QuestionFilter, last: Option<Kind>) -> Job<Question> {
+pub fn generation(filter: QuestionFilter, last: Option<QuestionKind>) -> Job<Question> {
     let mut random = Generator::new(browser::random::seed().unwrap_or_default(), b"practice page", 0);
     let next = progress_storage::learner().next(filter, last, &mut random);
     let job = Job::new(async move |progress: Progress| {
@@ -203,7 +203,7 @@ pub fn generation(filter: QuestionFilter, last: Option<Kind>) -> Job<Question> {
 }
 
 fn random_name(next: NextQuestion, filter: QuestionFilter, random: &mut Generator) -> Name {
-    let first = (next.kind == Kind::Study).then(Seed::default);
+    let first = (next.kind == QuestionKind::Study).then(Seed::default);
     let seed = filter.seed.or(first).unwrap_or_else(|| Seed::draw(random));
     Name { kind: next.kind, level: next.level, seed }
 }

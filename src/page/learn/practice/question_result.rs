@@ -8,7 +8,7 @@ use crate::page::common::widgets::buttons::Button;
 use crate::page::learn::card::{Card, lesson_button, practice_msg, shows_links};
 use crate::page::learn::next_task::{FinishedTask, next_button};
 use crate::page::learn::score;
-use raftglass_practice::{Kind, Level, QuestionFilter, Series, Study, WeakKind};
+use raftglass_practice::{Level, QuestionFilter, QuestionKind, Series, Study, WeakKind};
 use raftglass_text::learn::practice::user_study_quiz as quiz;
 use raftglass_text::learn::{practice as text, practice_ui};
 use raftglass_text::traces;
@@ -50,7 +50,7 @@ impl QuestionView {
     }
 
     fn is_study(&self) -> bool {
-        self.posed.filter.kind == Some(Kind::Study)
+        self.posed.filter.kind == Some(QuestionKind::Study)
     }
 
     /// Renders the buttons for another series and for the next task, or the one that returns to the trace

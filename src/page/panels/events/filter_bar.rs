@@ -7,7 +7,7 @@ use crate::page::common::widgets::buttons::icon_button;
 use crate::page::common::widgets::memoized_component::{on_click, on_event};
 use raftglass_raft::ServerId;
 use raftglass_text::panels::events as text;
-use raftglass_view::panels::events::Kind;
+use raftglass_view::panels::events::EventCategory;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{Callback, Event, Html, InputEvent, TargetCast as _, html};
 
@@ -37,7 +37,7 @@ pub fn view(events: &EventsPanel, on: &Callback<Msg>) -> Html {
             { icon_button("quiet bare", text::TO_PRESENT, TARGET_ICON, None, on, EventsMsg::RevealCurrent.into()) }
             if *kinds_open {
                 <div class="events-kinds" role="group" aria-label={text::KINDS}>
-                    { for Kind::ALL.into_iter().map(|kind| html! {
+                    { for EventCategory::ALL.into_iter().map(|kind| html! {
                         <button type="button" class={class(kind)} aria-pressed={filter.kinds.has(kind).to_string()}
                             onclick={on_click(on, EventsMsg::ToggleKind(kind).into())}>{ text::kind(kind) }</button>
                     }) }
@@ -48,16 +48,16 @@ pub fn view(events: &EventsPanel, on: &Callback<Msg>) -> Html {
 }
 
 /// Returns the CSS classes for an event kind.
-pub fn class(kind: Kind) -> &'static str {
+pub fn class(kind: EventCategory) -> &'static str {
     match kind {
-        Kind::Elections => "kind elections",
-        Kind::Replication => "kind replication",
-        Kind::Heartbeats => "kind heartbeats",
-        Kind::Clients => "kind clients",
-        Kind::Disk => "kind disk",
-        Kind::Network => "kind network",
-        Kind::Faults => "kind faults",
-        Kind::Violations => "kind violations",
+        EventCategory::Elections => "kind elections",
+        EventCategory::Replication => "kind replication",
+        EventCategory::Heartbeats => "kind heartbeats",
+        EventCategory::Clients => "kind clients",
+        EventCategory::Disk => "kind disk",
+        EventCategory::Network => "kind network",
+        EventCategory::Faults => "kind faults",
+        EventCategory::Violations => "kind violations",
     }
 }
 

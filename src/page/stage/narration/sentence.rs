@@ -18,7 +18,7 @@ const MAX_WIDTH_IN_THREE_LINES: usize = 110;
 /// A sentence in pieces, each with the part of the picture that it names, if any.
 #[derive(PartialEq, Eq)]
 pub struct Words {
-    pieces: Vec<(String, Option<reason::Part>)>,
+    pieces: Vec<(String, Option<reason::PicturePart>)>,
     section: &'static str,
 }
 
@@ -38,12 +38,12 @@ impl Words {
 
     /// Returns the look of each piece: a server's role or an entry's state, and the colour of its term.
     pub fn classes(&self, snapshot: &Snapshot) -> Vec<Option<(&'static str, u64)>> {
-        let look = |part: reason::Part| match part {
-            reason::Part::Server(id) => {
+        let look = |part: reason::PicturePart| match part {
+            reason::PicturePart::Server(id) => {
                 let server = snapshot.servers.get(id.position())?;
                 Some((server.class(), term_colour(server.term)))
             }
-            reason::Part::Entries(id, (_, last)) => {
+            reason::PicturePart::Entries(id, (_, last)) => {
                 let log = snapshot.logs.get(id.position())?;
                 let state = if last <= log.commit_index { "cell filled" } else { "cell" };
                 Some((state, term_colour(log.log.get(last)?.term)))

@@ -6,7 +6,7 @@ use crate::page::common::message::imports::{TraceMode, TraceMsg};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::learn::next_trace_question;
 use raftglass_embed::Speed;
-use raftglass_practice::{Kind, Seed, Series, Traced};
+use raftglass_practice::{QuestionKind, Seed, Series, Traced};
 use raftglass_text::learn::exams;
 use raftglass_text::{Numbering, traces as text};
 use raftglass_trace::Trace;
@@ -53,7 +53,7 @@ fn random_questions(trace: &Trace, seed: Seed) -> Rc<[TracedQuestion]> {
         let traced_test = trace.tests.get(test)?;
         let line =
             exams::at_line(&names_on_page(trace, traced_test), traced_test, traced_test.events.get(event)?);
-        let logs = (question.name.kind != Kind::Message).then(|| exams::JUST_BEFORE.to_string());
+        let logs = (question.name.kind != QuestionKind::Message).then(|| exams::JUST_BEFORE.to_string());
         let name_hint = first_renamed(trace, traced_test).map(|(server, name)| text::called(server, &name));
         let context = [Some(line), name_hint, Numbering::of(trace).note(), logs]
             .into_iter()

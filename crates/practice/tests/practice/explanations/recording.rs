@@ -1,6 +1,6 @@
 //! Records the run that demonstrates an answer, and answers queries about its events.
 
-use raftglass_practice::{Answer, IncomingMessage, Kind, Prompt, Question, ServerInScene};
+use raftglass_practice::{Answer, IncomingMessage, Prompt, Question, QuestionKind, ServerInScene};
 use raftglass_raft::{Body, Entry, EntryId, Index, Message, Raft, Role, ServerId, ServerSet, Term};
 use raftglass_script::script::{self, Runner, Script};
 use raftglass_sim::{Invariant, Micros, Server, World};
@@ -76,7 +76,9 @@ impl<'a> Run<'a> {
         }
         // The votes of an election include those of servers that the request reaches after the victory.
         let end = start.now().plus(Micros::from_millis(400));
-        while question.name.kind == Kind::Timing && run.world.next_event_at().is_some_and(|at| at < end) {
+        while question.name.kind == QuestionKind::Timing
+            && run.world.next_event_at().is_some_and(|at| at < end)
+        {
             run.world.step();
             run.observe(&start);
         }

@@ -3,15 +3,15 @@
 use super::formatting::{cluster_size, sentences};
 use crate::common::servers::server_list;
 use raftglass_practice::{
-    AfterStory, Change, Committed, Elected, EvaluatedStatement, IncomingMessage, Kind, Prompt, Question,
-    Refusals, Scene, Timing,
+    AfterStory, Change, Committed, Elected, EvaluatedStatement, IncomingMessage, Prompt, Question,
+    QuestionKind, Refusals, Scene, Timing,
 };
 use raftglass_raft::{Backtracking, ServerId, ServerSet};
 
 /// Returns the assumptions of an exam question: which servers are running, which messages are in flight, what
 /// may happen next, and how to read the logs.
 pub fn assumed(question: &Question) -> String {
-    if question.name.kind == Kind::Study {
+    if question.name.kind == QuestionKind::Study {
         return super::user_study_quiz::CREDIT.to_string();
     }
     let appends_noop = matches!(question.asked, Prompt::Changed(Change::StartWithNoop, _));

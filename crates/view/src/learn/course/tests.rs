@@ -145,7 +145,7 @@ fn counts_progress_of_earlier_releases() {
 fn a_complete_course_has_no_next_step() {
     let lessons = LESSONS.iter().map(|lesson| lesson.name.to_owned());
     let challenges = CHALLENGES.iter().map(|card| format!("{}*1", card.name));
-    let skills = Kind::ALL.iter().map(|kind| format!("{}~1~000", kind.name()));
+    let skills = QuestionKind::ALL.iter().map(|kind| format!("{}~1~000", kind.name()));
     let parts =
         ["rules", "elections", "agreement", "persistence", "safety"].map(|part| format!("wrote-{part}"));
     let status = status(&lessons.chain(challenges).chain(skills).chain(parts).collect::<Vec<_>>().join(" "));
@@ -208,7 +208,7 @@ fn the_mark_needs_scores_and_finished_questions_but_no_challenge() {
 
 #[test]
 fn new_answers_finish_no_quiz_and_released_ones_still_do() {
-    let question = Name { kind: Kind::Timing, level: Level::Easy, seed: Seed::default() }.question();
+    let question = Name { kind: QuestionKind::Timing, level: Level::Easy, seed: Seed::default() }.question();
     let quiz = Step::Questions(&CHAPTERS[0]);
     let answered = |stored: &str| {
         let mut before = status(stored);
@@ -259,7 +259,7 @@ fn quizzes_mix_kinds_and_ask_only_what_is_taught() {
             assert!(taught.contains(&lesson), "chapter {}: {lesson}", chapter.number());
         }
         let mut rng = raftglass_sim::Generator::new(1, b"test", 0);
-        let kinds: Vec<Kind> =
+        let kinds: Vec<QuestionKind> =
             points().map(|quiz| Learner::default().next(quiz.into(), None, &mut rng).kind).collect();
         assert!(kinds.iter().any(|kind| *kind != kinds[0]), "{kinds:?}");
     }

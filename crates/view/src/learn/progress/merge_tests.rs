@@ -3,14 +3,14 @@
 use super::{Progress, ProgressLink, link_fragment};
 use crate::learn::course::{CHAPTERS, CourseStatus, Step, steps};
 use crate::learn::lesson_bookmark::Bookmark;
-use raftglass_practice::{Kind, Learner, Level, Name, Question, Seed};
+use raftglass_practice::{Learner, Level, Name, Question, QuestionKind, Seed};
 use raftglass_sim::Generator;
 use raftglass_text::learn::challenges::CHALLENGES;
 use raftglass_text::learn::lessons::{LESSONS, Lesson};
 
 const SEEDS: u64 = 300;
 /// The kinds of two chapters' quizzes, whose answers can finish them by the rule of earlier releases.
-const KINDS: [Kind; 2] = [Kind::Timing, Kind::Elected];
+const KINDS: [QuestionKind; 2] = [QuestionKind::Timing, QuestionKind::Elected];
 
 struct Student {
     rng: Generator,

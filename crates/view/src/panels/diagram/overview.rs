@@ -3,7 +3,7 @@
 
 use super::chart::{Key, MarkKind, State, Stretch};
 use super::drawing_area::DrawingArea;
-use crate::timeline::{Counts, Kind, Mark, MarkTarget, Track};
+use crate::timeline::{Counts, Mark, MarkTarget, TimelineKind, Track};
 use raftglass_raft::{ServerId, Term};
 use raftglass_sim::Micros;
 
@@ -160,7 +160,7 @@ impl Overview<'_> {
                 let Some(before) = last.get_mut(server.map_or(0, |server| server.position() + 1)) else {
                     continue;
                 };
-                let gap = if kind == Kind::Commit { COMMIT_GAP } else { MARK_GAP };
+                let gap = if kind == TimelineKind::Commit { COMMIT_GAP } else { MARK_GAP };
                 match before.filter(|(at, _)| x - at < gap).and_then(|(_, number)| marks.get_mut(number)) {
                     Some(merged) => merged.count = merged.count.saturating_add(mark.count),
                     None => {
@@ -193,13 +193,13 @@ impl Overview<'_> {
 
 /// The kinds of timeline events that the zoomed-out diagram shows, each with its icon; the most important
 /// last.
-const MARK_KINDS: [(Kind, MarkKind); 6] = [
-    (Kind::Commit, MarkKind::Commit),
-    (Kind::Action, MarkKind::Done),
-    (Kind::Restart, MarkKind::Restart),
-    (Kind::Election, MarkKind::Elected),
-    (Kind::Crash, MarkKind::Crash),
-    (Kind::Violation, MarkKind::Violation),
+const MARK_KINDS: [(TimelineKind, MarkKind); 6] = [
+    (TimelineKind::Commit, MarkKind::Commit),
+    (TimelineKind::Action, MarkKind::Done),
+    (TimelineKind::Restart, MarkKind::Restart),
+    (TimelineKind::Election, MarkKind::Elected),
+    (TimelineKind::Crash, MarkKind::Crash),
+    (TimelineKind::Violation, MarkKind::Violation),
 ];
 
 fn importance(state: State) -> u8 {

@@ -2,28 +2,28 @@
 
 use raftglass_raft::{self as raft, Decision, Ignored, ServerId, ServerSet, Timer};
 use raftglass_sim::{LossReason, MessageSummary, Notification, NotificationKind};
-pub use raftglass_text::panels::events::Kind;
+pub use raftglass_text::panels::events::EventCategory;
 
-/// A bit set of event categories ([`Kind`]), for filtering the event list.
+/// A bit set of event categories ([`EventCategory`]), for filtering the event list.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Kinds(u8);
 
 impl Kinds {
     /// The default set: every kind except heartbeats.
-    pub const USUAL: Kinds = Kinds(!(1 << Kind::Heartbeats as u8));
+    pub const USUAL: Kinds = Kinds(!(1 << EventCategory::Heartbeats as u8));
 
     #[must_use]
     pub fn count(self) -> usize {
-        Kind::ALL.into_iter().filter(|kind| self.has(*kind)).count()
+        EventCategory::ALL.into_iter().filter(|kind| self.has(*kind)).count()
     }
 
     #[must_use]
-    pub fn has(self, kind: Kind) -> bool {
+    pub fn has(self, kind: EventCategory) -> bool {
         self.0 & (1 << kind as u8) != 0
     }
 
     #[must_use]
-    pub fn toggled(self, kind: Kind) -> Kinds {
+    pub fn toggled(self, kind: EventCategory) -> Kinds {
         Kinds(self.0 ^ (1 << kind as u8))
     }
 }
@@ -32,7 +32,7 @@ impl Kinds {
 /// event, since a reply to a heartbeat is recognized only by its request.
 pub fn classified<'a>(
     notifications: &'a [&'a Notification],
-) -> impl Iterator<Item = (Kind, &'a Notification)> {
+) -> impl Iterator<Item = (EventCategory, &'a Notification)> {
     let events = notifications.chunk_by(|one, other| one.event == other.event);
     events.flat_map(|event| {
         event.iter().map(move |notification| (classify(&notification.what, event), *notification))
@@ -40,55 +40,57 @@ pub fn classified<'a>(
 }
 
 /// Returns the category of a notification. `event` holds all notifications of the same simulation event.
-fn classify(notification_kind: &NotificationKind, event: &[&Notification]) -> Kind {
+fn classify(notification_kind: &NotificationKind, event: &[&Notification]) -> EventCategory {
     match notification_kind {
         NotificationKind::Decided { decision, .. } => classify_decision(decision, event),
-        NotificationKind::VoteRefused { .. } => Kind::Elections,
+        NotificationKind::VoteRefused { .. } => EventCategory::Elections,
         NotificationKind::Sent(trip) => classify_message(answers_heartbeat(trip, event), trip),
         NotificationKind::Delivered(trip) => classify_message(brought_nothing_new(trip, event), trip),
         NotificationKind::Lost { trip, why } => classify_message(*why != LossReason::Dropped, trip),
-        NotificationKind::Withheld { .. } => Kind::Network,
-        NotificationKind::Fired { timer: Timer::Election, .. } => Kind::Elections,
-        NotificationKind::Fired { timer: Timer::Heartbeat, .. } => Kind::Heartbeats,
+        NotificationKind::Withheld { .. } => EventCategory::Network,
+        NotificationKind::Fired { timer: Timer::Election, .. } => EventCategory::Elections,
+        NotificationKind::Fired { timer: Timer::Heartbeat, .. } => EventCategory::Heartbeats,
         NotificationKind::Durable { .. }
         | NotificationKind::Torn { .. }
         | NotificationKind::DiskFull { .. }
         | NotificationKind::DiskFailed { .. }
         | NotificationKind::DiskChanged { .. }
-        | NotificationKind::RefusedToStart { .. } => Kind::Disk,
+        | NotificationKind::RefusedToStart { .. } => EventCategory::Disk,
         NotificationKind::Applied { .. }
         | NotificationKind::Proposed { .. }
-        | NotificationKind::Client { .. } => Kind::Clients,
+        | NotificationKind::Client { .. } => EventCategory::Clients,
         NotificationKind::Crashed { .. }
         | NotificationKind::Started { .. }
         | NotificationKind::Disconnected { .. }
         | NotificationKind::Connected { .. }
         | NotificationKind::Done(_)
-        | NotificationKind::Reloaded => Kind::Faults,
+        | NotificationKind::Reloaded => EventCategory::Faults,
     }
 }
 
-fn classify_decision(decision: &Decision, event: &[&Notification]) -> Kind {
+fn classify_decision(decision: &Decision, event: &[&Notification]) -> EventCategory {
     match decision {
-        Decision::AcceptEntries { new_entries: 0, .. } => Kind::Heartbeats,
+        Decision::AcceptEntries { new_entries: 0, .. } => EventCategory::Heartbeats,
         Decision::AcceptEntries { .. }
         | Decision::Truncate { .. }
         | Decision::RefuseEntries { .. }
         | Decision::BackUp { .. }
         | Decision::Commit { .. }
         | Decision::WaitForOwnTerm { .. }
-        | Decision::FollowCommit { .. } => Kind::Replication,
-        Decision::ServeRead { .. } => Kind::Clients,
-        Decision::Ignore { because: Ignored::NothingNew, .. } if !delivers_vote(event) => Kind::Heartbeats,
-        _ => Kind::Elections,
+        | Decision::FollowCommit { .. } => EventCategory::Replication,
+        Decision::ServeRead { .. } => EventCategory::Clients,
+        Decision::Ignore { because: Ignored::NothingNew, .. } if !delivers_vote(event) => {
+            EventCategory::Heartbeats
+        }
+        _ => EventCategory::Elections,
     }
 }
 
 /// Classifies a message. A heartbeat or an AppendEntries reply is of kind `Heartbeats` if it is `routine`,
 /// that is, had no effect.
-fn classify_message(routine: bool, trip: &MessageSummary) -> Kind {
+fn classify_message(routine: bool, trip: &MessageSummary) -> EventCategory {
     let heartbeat = trip.is_heartbeat() || trip.kind == raft::Kind::AppendEntriesReply;
-    if routine && heartbeat { Kind::Heartbeats } else { Kind::Network }
+    if routine && heartbeat { EventCategory::Heartbeats } else { EventCategory::Network }
 }
 
 fn answers_heartbeat(sent: &MessageSummary, event: &[&Notification]) -> bool {
@@ -178,7 +180,7 @@ mod tests {
     use raftglass_sim::{Action, Micros, Setup, World};
     use std::collections::BTreeMap;
 
-    fn count_last_event(world: &World, into: &mut BTreeMap<Kind, usize>) {
+    fn count_last_event(world: &World, into: &mut BTreeMap<EventCategory, usize>) {
         let last: Vec<&Notification> =
             world.recent().iter().filter(|notification| notification.event == world.events()).collect();
         for (kind, _) in classified(&last) {
@@ -196,7 +198,7 @@ mod tests {
             world.step();
             count_last_event(&world, &mut kinds);
         }
-        assert_eq!(kinds.keys().collect::<Vec<_>>(), [&Kind::Heartbeats], "{kinds:?}");
+        assert_eq!(kinds.keys().collect::<Vec<_>>(), [&EventCategory::Heartbeats], "{kinds:?}");
     }
 
     #[test]
@@ -211,16 +213,20 @@ mod tests {
             world.step();
             count_last_event(&world, &mut kinds);
         }
-        assert!(kinds[&Kind::Clients] >= 4, "accepted once, applied three times: {kinds:?}");
-        assert!(kinds[&Kind::Replication] >= 3, "{kinds:?}");
-        assert!(kinds[&Kind::Disk] == 3 && kinds[&Kind::Network] >= 6, "{kinds:?}");
+        assert!(kinds[&EventCategory::Clients] >= 4, "accepted once, applied three times: {kinds:?}");
+        assert!(kinds[&EventCategory::Replication] >= 3, "{kinds:?}");
+        assert!(kinds[&EventCategory::Disk] == 3 && kinds[&EventCategory::Network] >= 6, "{kinds:?}");
     }
 
     #[test]
     fn heartbeats_are_hidden_by_default() {
-        assert!(!Kinds::USUAL.has(Kind::Heartbeats));
-        assert!(Kind::ALL.iter().all(|kind| *kind == Kind::Heartbeats || Kinds::USUAL.has(*kind)));
-        assert!(Kinds::USUAL.toggled(Kind::Heartbeats).has(Kind::Heartbeats));
-        assert!(!Kinds::USUAL.toggled(Kind::Disk).has(Kind::Disk));
+        assert!(!Kinds::USUAL.has(EventCategory::Heartbeats));
+        assert!(
+            EventCategory::ALL
+                .iter()
+                .all(|kind| *kind == EventCategory::Heartbeats || Kinds::USUAL.has(*kind))
+        );
+        assert!(Kinds::USUAL.toggled(EventCategory::Heartbeats).has(EventCategory::Heartbeats));
+        assert!(!Kinds::USUAL.toggled(EventCategory::Disk).has(EventCategory::Disk));
     }
 }

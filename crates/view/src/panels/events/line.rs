@@ -1,6 +1,6 @@
 //! A line of the event list.
 
-use super::kinds::Kind;
+use super::kinds::EventCategory;
 use raftglass_sim::{Micros, Notification, NotificationKind, Violation};
 use raftglass_text::{self as text, Sentence};
 
@@ -20,7 +20,7 @@ pub struct EventLine {
     /// Number of events processed up to and including this line's event.
     pub event: u64,
     pub at: Micros,
-    pub kind: Kind,
+    pub kind: EventCategory,
     pub occurrence: Occurrence,
 }
 
@@ -32,7 +32,7 @@ impl PartialEq for EventLine {
 }
 
 impl EventLine {
-    pub(super) fn new(kind: Kind, notification: &Notification) -> EventLine {
+    pub(super) fn new(kind: EventCategory, notification: &Notification) -> EventLine {
         let Notification { number, event, at, ref what } = *notification;
         EventLine { number, event, at, kind, occurrence: Occurrence::Happened(what.clone()) }
     }

@@ -2,7 +2,7 @@
 //! the journal has in memory.
 
 use super::filter::Filter;
-use super::kinds::{Kind, classified};
+use super::kinds::{EventCategory, classified};
 use super::line::{EventLine, Occurrence};
 use raftglass_sim::{Journal, Notification, Violation};
 use std::collections::VecDeque;
@@ -21,7 +21,7 @@ impl EventLine {
         let number = before.map_or(from.number, |line| line.number);
         let Violation { event, at, .. } = *violation;
         let occurrence = Occurrence::Broken(*violation);
-        inside.then_some(EventLine { number, event, at, kind: Kind::Violations, occurrence })
+        inside.then_some(EventLine { number, event, at, kind: EventCategory::Violations, occurrence })
     }
 
     fn position(&self) -> JournalPosition {

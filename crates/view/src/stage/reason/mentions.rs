@@ -6,14 +6,14 @@ use raftglass_text::stage::reason as text;
 
 /// A part of the picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Part {
+pub enum PicturePart {
     Server(ServerId),
     /// Some consecutive entries of a server's log.
     Entries(ServerId, Span),
 }
 
 /// A piece of a sentence, with the part that it names, if any.
-pub type Mention<'a> = (&'a str, Option<Part>);
+pub type Mention<'a> = (&'a str, Option<PicturePart>);
 
 /// Splits a sentence about the server `subject` into pieces. Entries are in its log, unless `reason` compares it with
 /// another.
@@ -31,7 +31,7 @@ pub fn mentions<'a>(
         }
         let entries = || {
             let (span, after) = span(rest, &index_words)?;
-            Some((Part::Entries(owner(span.0, subject?, reason), span), after))
+            Some((PicturePart::Entries(owner(span.0, subject?, reason), span), after))
         };
         if let Some((part, after)) = server(rest).or_else(entries) {
             let end = sentence.len() - after.len();
@@ -58,9 +58,12 @@ fn owner(index: Index, subject: ServerId, reason: Option<&Reason>) -> ServerId {
 }
 
 /// Parses a name such as `S2` or `S2's`, and returns the rest.
-fn server(words: &str) -> Option<(Part, &str)> {
+fn server(words: &str) -> Option<(PicturePart, &str)> {
     let (number, rest) = number(words.strip_prefix('S')?)?;
-    Some((Part::Server(ServerId::new(number.try_into().ok()?)?), rest.strip_prefix("'s").unwrap_or(rest)))
+    Some((
+        PicturePart::Server(ServerId::new(number.try_into().ok()?)?),
+        rest.strip_prefix("'s").unwrap_or(rest),
+    ))
 }
 
 /// Parses words such as `index 2` or `entries 2 to 4`, and returns the rest.

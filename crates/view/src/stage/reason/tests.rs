@@ -253,16 +253,16 @@ fn a_sentence_names_servers_and_entries() {
             .filter_map(|(words, part)| Some((words, part?)))
             .collect::<Vec<_>>()
     };
-    let entries = |first, last| Part::Entries(id(2), (Index(first), Index(last)));
+    let entries = |first, last| PicturePart::Entries(id(2), (Index(first), Index(last)));
     assert_eq!(
         parts("S1's entry 12 and DNS3 (S2): entries 3 to 4, index 5 to S4, term 2, S0, S999"),
         [
-            ("S1's", Part::Server(id(1))),
+            ("S1's", PicturePart::Server(id(1))),
             ("entry 12", entries(12, 12)),
-            ("S2", Part::Server(id(2))),
+            ("S2", PicturePart::Server(id(2))),
             ("entries 3 to 4", entries(3, 4)),
             ("index 5", entries(5, 5)),
-            ("S4", Part::Server(id(4)))
+            ("S4", PicturePart::Server(id(4)))
         ]
     );
     let sentence = "到达S3了, entry 99999999999999999999";

@@ -34,7 +34,7 @@ fn catch_up(track: &mut Track, journal: &mut Journal, source: Source<'_>) -> u32
 
 /// Returns all drawn contents of a track, for comparison.
 fn contents(track: &Track) -> (Vec<Mark>, String) {
-    let marks = Kind::ALL.iter().flat_map(|kind| track.marks(*kind).to_vec()).collect();
+    let marks = TimelineKind::ALL.iter().flat_map(|kind| track.marks(*kind).to_vec()).collect();
     (marks, format!("{:?} {:?}", track.spans(), track.role_history()))
 }
 
@@ -42,16 +42,16 @@ fn contents(track: &Track) -> (Vec<Mark>, String) {
 fn track_summarizes_the_run() {
     let (world, track) = tracked(1);
     let count = |kind| track.marks(kind).iter().map(|mark| mark.count).sum::<u32>();
-    assert!(count(Kind::Election) >= 5, "{}", count(Kind::Election));
-    assert_eq!((count(Kind::Crash), count(Kind::Restart)), (5, 5));
-    assert!(count(Kind::Commit) >= 15, "{}", count(Kind::Commit));
+    assert!(count(TimelineKind::Election) >= 5, "{}", count(TimelineKind::Election));
+    assert_eq!((count(TimelineKind::Crash), count(TimelineKind::Restart)), (5, 5));
+    assert!(count(TimelineKind::Commit) >= 15, "{}", count(TimelineKind::Commit));
     assert_eq!(track.spans().term(), views::latest_term(&world));
     // The last elected leader still leads, and a leaderless span precedes each election.
     let spans = track.spans().all();
     assert!(spans.last().is_some_and(|span| span.led));
     assert!(spans.windows(2).all(|pair| !(pair[0].led && pair[1].led)));
     assert!(spans.iter().filter(|span| span.led).all(|span| span.term > Term::ZERO));
-    let crash = track.marks(Kind::Crash)[0];
+    let crash = track.marks(TimelineKind::Crash)[0];
     assert_eq!(crash.place.at, Micros::from_millis(1_000));
 }
 
@@ -88,7 +88,7 @@ fn replay_to_a_mark_stops_at_it() {
     let (world, track) = tracked(1);
     let mut history = History::new(&World::new(world.setup().clone()).expect("a world"));
     history.set_head(&world);
-    for kind in [Kind::Election, Kind::Crash, Kind::Restart] {
+    for kind in [TimelineKind::Election, TimelineKind::Crash, TimelineKind::Restart] {
         for mark in track.marks(kind) {
             let mut replay = history.seek(history.root(), mark.until(world.record())).expect("a branch");
             while !replay.advance(10_000).expect("it can be replayed") {}
@@ -143,7 +143,7 @@ fn branch_shares_the_prefix_and_tracks_the_rest() {
     catch_up(&mut expected, &mut Journal::default(), Source { history: None, branch, head: &other });
     assert_eq!(contents(track).0, contents(&expected).0);
     assert_eq!(track.spans().all(), expected.spans().all());
-    assert_eq!(track.marks(Kind::Crash)[0].about, MarkTarget::Server(ServerId::new(2).expect("S2")));
+    assert_eq!(track.marks(TimelineKind::Crash)[0].about, MarkTarget::Server(ServerId::new(2).expect("S2")));
     tracks.keep(|_| false);
     assert!(tracks.of(branch).is_none());
 }

@@ -1,4 +1,4 @@
-use super::super::kinds::{Kind, Kinds};
+use super::super::kinds::{EventCategory, Kinds};
 use super::*;
 use crate::common::test_fixture::{run_with_faults, setup};
 use raftglass_raft::{Index, ServerId, ServerSet, Term};
@@ -11,13 +11,13 @@ struct Run {
     world: World,
     history: History,
     journal: Journal,
-    all: Vec<(Kind, u64)>,
+    all: Vec<(EventCategory, u64)>,
 }
 
 impl Run {
     fn new() -> Run {
         let mut history = History::new(&World::new(setup()).expect("a world"));
-        let mut all: Vec<(Kind, u64)> = Vec::new();
+        let mut all: Vec<(EventCategory, u64)> = Vec::new();
         let mut last_number = 0;
         let world = run_with_faults(80, |world| {
             history.note(world);
@@ -73,7 +73,7 @@ fn whole_run_can_be_read_backwards() {
 #[test]
 fn whole_run_can_be_read_forwards() {
     let mut run = Run::new();
-    let kinds = Kinds::USUAL.toggled(Kind::Heartbeats);
+    let kinds = Kinds::USUAL.toggled(EventCategory::Heartbeats);
     let mut window = EventWindow::at(&run.journal, 0, Filter { kinds, ..Filter::default() });
     while run.grow(&mut window, Side::Newer, 500) {
         assert_eq!(numbers(&window), run.expected(kinds, &window));
@@ -123,7 +123,7 @@ fn violation_line(invariant: Invariant, server: u8, term: u64, event: u64) -> Ev
         number: 1,
         event,
         at: violation.at,
-        kind: Kind::Violations,
+        kind: EventCategory::Violations,
         occurrence: Occurrence::Broken(violation),
     }
 }
