@@ -16,7 +16,7 @@ use std::mem;
 macro_rules! action_lines {
     (
         $($action:ident { $($argument:ident),* },)+
-        disk {
+        @disk {
             $($disk_verb:literal $(| $alias:literal)? => $disk_action:ident { $($disk_argument:ident),* },)+
         }
     ) => {
@@ -86,7 +86,7 @@ action_lines! {
     AskRead { client, key },
     AskAny { client, command },
     Turn { dial },
-    disk {
+    @disk {
         "wipe" => Wipe {},
         "repair" => Repair {},
         "fill" => FillDisk {},
