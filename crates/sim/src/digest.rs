@@ -182,7 +182,7 @@ mod tests {
     fn the_encoding_of_messages_is_frozen() {
         let (id, read) = (EntryId { index: Index(300), term: Term(3) }, ReadId(9));
         let entries =
-            vec![Entry { term: Term(3), payload: Payload::Noop }, Entry::command(Term(4), "x")].into();
+            vec![Entry { term: Term(3), payload: Payload::Noop }, Entry::command(Term(4), *b"x")].into();
         let reply = Body::AppendEntriesReply;
         let mismatch = |conflict_term| AppendReply::Mismatch {
             prev_log_index: Index(8),
