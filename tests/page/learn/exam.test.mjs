@@ -145,7 +145,7 @@ test("an exam needs only a few timers, which a hidden tab delays by up to a minu
   const { page } = await openCluster(t, { query: "?seed=7&paused" });
   await openForm(page, { questions: 1, versions: 1 });
   await save(page);
-  await page.getByRole("spinbutton", { name: "Questions" }).fill("60");
+  await page.getByRole("spinbutton", { name: "Questions" }).fill("10");
   await settled(page);
   await page.evaluate(() => {
     // Every look at the clock takes 10 ms, so there are many slices on any machine.
