@@ -78,6 +78,8 @@ impl App {
     /// Changes the URL and the tab's history. Does nothing in an iframe or a saved page, where they belong to
     /// the host.
     pub(super) fn change_url(&mut self, change: UrlChange) {
+        // A shared lesson becomes a task when its run is saved.
+        self.navigation.in_task |= self.run.as_ref().and_then(|run| run.id()).is_some_and(RunId::is_of_task);
         let (url, push) = match change {
             UrlChange::Keep => return,
             UrlChange::KeepLink | UrlChange::LeaveTask if !self.navigation.in_task => return,
@@ -85,11 +87,7 @@ impl App {
             UrlChange::LeaveTask => (url::edited(&CONTENT_PARAMETERS, None), true),
             UrlChange::Push(None) => (with_fragment(url::edited(&["write", "learn"], None)), true),
             UrlChange::Push(task) => (url::edited(&CONTENT_PARAMETERS, task), true),
-            UrlChange::Replace(task) => {
-                // A shared lesson becomes a task when its run is saved.
-                self.navigation.in_task |= task.is_some();
-                (url::edited(&CONTENT_PARAMETERS, task), false)
-            }
+            UrlChange::Replace(task) => (url::edited(&CONTENT_PARAMETERS, task), false),
         };
         if set_entry(url, push, push.then_some(JsValue::NULL)).is_some() {
             self.read_url();

@@ -28,8 +28,6 @@ use yew::Callback;
 
 /// The start of a dropped file's sessionStorage key, before its name.
 const KEY_PREFIX: &str = "raftglass/dropped/";
-/// The file name of a script without one. Result codes treat it as no name.
-pub const UNNAMED_FILE: &str = "lesson.raft";
 /// Maximum number of events for checking a lesson, which blocks the page.
 pub const MAX_CHECKED_EVENTS: u64 = 500_000;
 /// Maximum number of notices about keys. The storyboard has all warnings.
@@ -45,19 +43,13 @@ fn storage_key(name: &str) -> String {
     format!("{KEY_PREFIX}{name}")
 }
 
-/// Stores a script under the file name `name`, and returns the URL parameter that opens it.
-pub fn store(name: &str, script: &Script) -> String {
+fn store(name: &str, script: &Script) {
     let result = WebStorage::open(Area::Session).and_then(|mut storage| {
         // If the write fails, a reload must not show an earlier version.
         storage.remove(&storage_key(name))?;
         storage.set(&storage_key(name), &script.to_string().into())
     });
     failed_writes::check(result, text::OPEN_FILE_NOT_SAVED);
-    Options { script: Some(ScriptSource::Url(url_of(name))), ..Options::default() }.to_string()
-}
-
-fn url_of(name: &str) -> String {
-    format!("{DROPPED_PREFIX}{name}")
 }
 
 /// Returns the name and the script of the lesson, figure or challenge in a file, which may hold a link to one.
@@ -79,26 +71,22 @@ async fn read(file: &File) -> Option<(String, Script)> {
 /// Returns the request that opens the lesson, figure or challenge in `file` at its start, and shows the warnings about
 /// it. Returns `None` for any other file, and on a page with a single run, which belongs to the host's task.
 pub async fn open(file: &File, ticket: &Ticket, on: &Callback<Msg>) -> Option<OpenRequest> {
-    if opening::embed_run(&url::options()).is_some() {
+    let options = url::options();
+    if opening::embed_run(&options).is_some() {
         return None;
     }
     let (name, script) =
         read(file).await.filter(|(_, script)| ticket.is_current() && script.world().is_ok())?;
-    let request = open_script(&name, &script)?;
-    warnings(&script).into_iter().for_each(|warning| on.emit(ImportMsg::Notice(warning).into()));
-    Some(request)
-}
-
-/// Returns the request that opens `script` at its start, or `None` if it is a challenge that cannot be played.
-pub fn open_script(name: &str, script: &Script) -> Option<OpenRequest> {
-    let options = url::options();
+    let script_url = format!("{DROPPED_PREFIX}{name}");
     let appearance = Options { panels: options.panels, ..Options::default() };
-    let launch = url_script::start(&url_of(name), script.clone(), &appearance, None, None).ok()?;
-    let query = store(name, script);
+    let launch = url_script::start(&script_url, script.clone(), &appearance, None, None).ok()?;
+    store(&name, &script);
+    warnings(&script).into_iter().for_each(|warning| on.emit(ImportMsg::Notice(warning).into()));
+    let query = Options { script: Some(ScriptSource::Url(script_url)), ..Options::default() }.to_string();
     // A new version of the open file takes the place of the old one, unless that has answers.
     let has_no_answers = |run: &RunId| Browser.task_of(run).is_none_or(|task| task.answers() == 0);
     let replaced =
-        browser::last_run_of_tab().filter(|run| dropped_file(&options) == Some(name) && has_no_answers(run));
+        browser::last_run_of_tab().filter(|run| dropped_file(&options) == Some(&name) && has_no_answers(run));
     Some(OpenRequest::from(launch).with_url(UrlChange::Push(Some(query))).replacing(replaced))
 }
 

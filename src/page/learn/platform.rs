@@ -1,6 +1,5 @@
 //! Connects the logic of tasks to the browser: lends it the open run, and executes its effects.
 
-use super::dropped_lesson::{self, UNNAMED_FILE};
 use super::{figure_task, progress_storage, saved_page_attempt, script_loading, task_resumption};
 use crate::page::common::browser::task_runs::Browser;
 use crate::page::common::browser::{self, WebStorage};
@@ -94,11 +93,7 @@ fn execute(effect: Effect, run: &mut RunState) {
             );
         }
         Effect::OpenSaved(id) => on.emit(task_resumption::open_saved(&id).into()),
-        Effect::OpenShared(script) => {
-            if let Some(request) = dropped_lesson::open_script(UNNAMED_FILE, &script) {
-                on.emit(request.into());
-            }
-        }
+        Effect::OpenShared(task) => url::follow_fragment(&task.to_fragment()),
         Effect::OpenOwnRun => on.emit(OpenRequest::new(RunSource::Own).into()),
         Effect::OpenRules => on.emit(script_loading::open_rules().into()),
         Effect::ResumeStoredTask(id) => task_resumption::resume_task(&id, run),

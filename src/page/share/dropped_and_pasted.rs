@@ -15,8 +15,7 @@ use crate::page::common::message::take_once::TakeOnce;
 use crate::page::common::message::tools::GradesMsg;
 use crate::page::common::message::{Dialog, Msg, ScriptProblem};
 use crate::page::embedding::host::report_url_error;
-use crate::page::learn::dropped_lesson::{self, UNNAMED_FILE};
-use crate::page::learn::url_script;
+use crate::page::learn::{dropped_lesson, url_script};
 use crate::page::traces::browser_history::HistoryEntry;
 use crate::page::traces::{fetching, reader, report};
 use gloo_events::{EventListener, EventListenerOptions};
@@ -350,7 +349,8 @@ fn listeners(window: &Window, on: &Callback<Msg>) -> Vec<EventListener> {
             notices.emit(Msg::Notice(text::panels::scripts::TOO_LONG_TO_EDIT.into()));
             "pasted.raft"
         } else if looks_like_lesson(&text) && !is_in_field {
-            UNNAMED_FILE
+            // Result codes treat this name as none.
+            "lesson.raft"
         } else {
             return None;
         };

@@ -8,16 +8,15 @@ use crate::page::common::browser::{PageSession, RunSlot, yield_now};
 use crate::page::common::dom::clipboard::{self, CopyResult};
 use crate::page::common::dom::generated_file::{Content, File};
 use crate::page::common::dom::url;
-use crate::page::common::message::open_request::UrlChange;
 use crate::page::common::message::take_once::TakeOnce;
 use crate::page::common::message::tools::ShareMsg;
 use crate::page::common::message::{Dialog, Msg, Selection};
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::download;
-use crate::page::learn::dropped_lesson::{self, UNNAMED_FILE};
 use raftglass_embed::{Panel, Speed};
 use raftglass_run::share::{
-    Agreement, Export, Selected, SharedRun, View, to_file, to_fragment_with, to_plain_fragment, with_script,
+    Agreement, Export, Selected, SharedRun, SharedTask, View, to_file, to_fragment_with, to_plain_fragment,
+    with_script,
 };
 use raftglass_run::{ImportMetadata, OpenResult};
 use raftglass_script::script::Script;
@@ -29,7 +28,6 @@ use raftglass_view::share::first_input::FirstInput;
 use raftglass_view::share::saved_page::PageContent;
 use wasm_bindgen_futures::spawn_local;
 use web_page::Saving;
-use web_sys::window;
 use yew::{AttrValue, Callback, Html, NodeRef};
 
 #[derive(Default)]
@@ -101,15 +99,8 @@ struct LinkInUrl(String);
 
 impl Drop for LinkInUrl {
     fn drop(&mut self) {
-        let Some(window) = window().filter(|_| url::run_fragment().as_ref() == Some(&self.0)) else {
-            return;
-        };
-        let location = window.location();
-        if let (Ok(path), Ok(query), Ok(history)) = (location.pathname(), location.search(), window.history())
-        {
-            let url = format!("{path}{query}");
-            // If the browser forbids this, the link stays in the URL.
-            history.replace_state_with_url(&history.state().unwrap_or_default(), "", Some(&url)).ok();
+        if url::run_fragment().as_ref() == Some(&self.0) {
+            url::replace_fragment("");
         }
     }
 }
@@ -249,14 +240,11 @@ impl Share {
         if self.first_input.take_if(|input| input.has_occurred(run.session, learning)).is_some() {
             run.on.emit(ShareMsg::SaveInBrowser.into());
         }
-        // A reload finds the lesson's script by the URL, as that of a dropped file.
-        let lesson = learning
-            .shared_lesson()
-            .filter(|_| url::history().is_some() && !has_single_run(&learning.options));
+        let lesson = learning.shared_lesson().filter(|_| !has_single_run(&learning.options));
         self.has_lesson = lesson.is_some();
         if let Some(lesson) = lesson.filter(|_| run.session.run().is_some()) {
-            let query = dropped_lesson::store(UNNAMED_FILE, &lesson.script);
-            run.on.emit(Msg::Url(UrlChange::Replace(Some(query))));
+            // A reload finds the lesson's script there.
+            url::replace_fragment(&format!("#{}", SharedTask::unnamed(&lesson.script).to_fragment()));
             learning.adopt_shared_lesson(&Browser, run.session.run());
         }
     }

@@ -1,7 +1,7 @@
 //! The dialog that previews and saves the displayed moment as a still SVG, or a part of the run as an animated one.
 
 use crate::page::common::dom::generated_file::{Content, File};
-use crate::page::common::job::{Job, Progress};
+use crate::page::common::job::{Job, Progress, RunningJob};
 use crate::page::common::message::tools::SvgExportMsg;
 use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::run_state::RunState;
@@ -9,7 +9,7 @@ use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::dialog_header;
 use crate::page::common::widgets::download;
 use crate::page::common::widgets::memoized_component::{Part, on_event, part};
-use crate::page::timeline::{Timeline, emit_deferred};
+use crate::page::timeline::Timeline;
 use js_sys::encode_uri_component;
 use raftglass_embed::Speed;
 use raftglass_script::script::Concept;
@@ -19,7 +19,7 @@ use raftglass_text::{Label, thousandths};
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::share::picture::{Clip, Picture, Refusal, picture_in_pieces, still, still_of_scene};
 use raftglass_view::stage::board::Plan;
-use raftglass_view::timeline::Kind;
+use raftglass_view::timeline::TimelineKind;
 use std::mem;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{AttrValue, Callback, Event, Html, TargetCast as _, html};
@@ -49,7 +49,7 @@ struct Animation {
     /// The latest finished preview. It stays while the next one is drawn, so that the dialog keeps its size.
     preview: Option<Result<Preview, String>>,
     /// The drawing of `range`, while it is unfinished.
-    job: Option<Job<Result<Preview, String>>>,
+    job: Option<RunningJob<Result<Preview, String>>>,
     /// Whether *Save* was pressed during that drawing.
     saves_when_drawn: bool,
 }
@@ -115,7 +115,7 @@ impl PictureDialog {
             (SvgExportMsg::To(to), Some(animation)) => {
                 animation.draw((animation.range.0, *to), run, timeline)
             }
-            (SvgExportMsg::Continue, Some(animation)) => animation.run_slice(run.on),
+            (SvgExportMsg::Progressed, Some(animation)) => animation.take_preview(),
             (_, None) => {}
         }
         if let Some(animation) = &mut self.animation
@@ -221,15 +221,13 @@ impl Animation {
         };
         let clip = Clip { hidden: self.hidden.clone(), ..Clip::new(from, to, self.speed) }.fitted();
         let replay = replay_start(run, timeline, from);
-        self.job = Some(Job::new(|progress| render_preview(replay, clip, progress)));
-        self.run_slice(run.on);
+        let job = Job::new(|progress| render_preview(replay, clip, progress));
+        self.job = Some(job.spawn(run.on.reform(|()| SvgExportMsg::Progressed.into())));
     }
 
-    fn run_slice(&mut self, on: &Callback<Msg>) {
-        let Some(job) = &mut self.job else { return };
-        match job.run_slice() {
-            Some(preview) => (self.preview, self.job) = (Some(preview), None),
-            None => emit_deferred(on, SvgExportMsg::Continue),
+    fn take_preview(&mut self) {
+        if let Some(preview) = self.job.as_ref().and_then(RunningJob::take_result) {
+            (self.preview, self.job) = (Some(preview), None);
         }
     }
 
@@ -317,7 +315,7 @@ fn in_millis(time: Option<Micros>) -> String {
 /// event if that would otherwise be out of range. All times are in milliseconds of virtual time.
 fn default_end(timeline: &Timeline, cursor: u64, length: u64) -> u64 {
     let marks = |kind| timeline.track().map_or(&[][..], |track| track.marks(kind));
-    let moments = Kind::ALL.into_iter().flat_map(marks).map(|mark| mark.place.at.0 / 1_000);
+    let moments = TimelineKind::ALL.into_iter().flat_map(marks).map(|mark| mark.place.at.0 / 1_000);
     match moments.filter(|moment| *moment <= cursor).max() {
         Some(last_mark) if last_mark + length < cursor => last_mark + length / 4,
         _ => cursor,

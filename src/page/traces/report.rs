@@ -15,8 +15,9 @@ use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::on_close;
 use crate::page::common::widgets::memoized_component::{on_click, on_event};
 use event_view::EventView;
+use raftglass_input::block_on;
 use raftglass_text::{Label, Numbering, traces as text};
-use raftglass_trace::{Judgement, Note, Notes, Source, Test, TestOutcome, Trace, block_on};
+use raftglass_trace::{Judgement, Note, Notes, Source, Test, TestOutcome, Trace};
 use raftglass_view::traces::{Playback, ReplayScript, first_renamed, names_on_page};
 use std::mem;
 use std::rc::Rc;
@@ -144,7 +145,9 @@ impl TraceViewer for TraceView {
                     { self.event_view.view_events(renaming, test, judgement, on) }
                 </>
             };
-            let fault = judgement.fault().map(|(_, fault)| text::fault(renaming, fault).sentence);
+            let fault = judgement
+                .fault()
+                .map(|(_, fault)| text::fault(renaming, fault, text::Locator::Line).sentence);
             return side_by_side::view(
                 self.test_name(self.test),
                 fault,

@@ -23,6 +23,12 @@ pub struct SharedTask {
 }
 
 impl SharedTask {
+    /// Creates a task with the name that result codes treat as none.
+    #[must_use]
+    pub fn unnamed(script: &Script) -> SharedTask {
+        SharedTask { name: "lesson".to_owned(), script: script.clone() }
+    }
+
     /// Returns the name with the extension of a script.
     #[must_use]
     pub fn file_name(&self) -> String {

@@ -1,6 +1,6 @@
 //! Decides what a script is: how it is shown, resumed and ended.
 
-use raftglass_embed::{Options, Part, Persist, SCRIPT_END};
+use raftglass_embed::{Options, PagePart, Persist, SCRIPT_END};
 use raftglass_script::script::{Concept, Detail, Line, Script, ScriptKind, Subject};
 use raftglass_sim::Micros;
 
@@ -127,7 +127,7 @@ impl Mode {
         let resume = match origin {
             Origin::Simulator => Resume::Cluster,
             Origin::Author if keeps_cluster => Resume::Cluster,
-            Origin::Author | Origin::BuiltIn if at == SCRIPT_END && !options.hide.has(Part::Exits) => {
+            Origin::Author | Origin::BuiltIn if at == SCRIPT_END && !options.hide.has(PagePart::Exits) => {
                 Resume::UntilEnd
             }
             _ => Resume::Always,

@@ -2,8 +2,8 @@
 
 use super::platform::Platform;
 use super::script_start::{Launch, ScriptStart, Task};
+use raftglass_run::share::SharedTask;
 use raftglass_run::{RunId, Session, Travel};
-use raftglass_script::script::Script;
 use raftglass_sim::{Action, Place};
 use raftglass_text::Label;
 use raftglass_text::learn::challenges::ChallengeCard;
@@ -35,8 +35,8 @@ pub enum Effect {
     },
     /// Opens a saved run with its task.
     OpenSaved(RunId),
-    /// Opens the lesson or challenge of a shared run at its start, like a dropped file.
-    OpenShared(Script),
+    /// Opens the lesson or challenge of a shared run at its start, by its link.
+    OpenShared(SharedTask),
     OpenOwnRun,
     OpenRules,
     /// Fetches and resumes the built-in task that is stored with the run, if any.

@@ -7,9 +7,9 @@ pub mod steps;
 mod tests;
 
 use crate::common::shape::escaped;
+use raftglass_input::{Pause, block_on};
 use raftglass_script::script::{Challenge, Review, Script};
 use raftglass_text::{self as text, share::storyboard as labels};
-use raftglass_trace::{Pause, block_on};
 
 /// The style sheet of the document.
 pub const STYLE: &str = include_str!("storyboard/storyboard.css");

@@ -5,11 +5,11 @@
 use super::cases::{Case, Route, in_repository};
 use super::tab::Tab;
 use raftglass_embed::{Options, ScriptSource};
+use raftglass_input::block_on;
 use raftglass_run::share::{FromFile, SharedTask, from_file, script_from_file};
 use raftglass_script::script::{self, Challenge, Line, Script};
 use raftglass_sim::{Digest, Generator, World};
 use raftglass_test_support::seeds;
-use raftglass_trace::block_on;
 use raftglass_view::learn::message::TaskMsg;
 use raftglass_view::learn::scene::{Phase, Scene};
 use raftglass_view::learn::step::{StepContent, StepView};

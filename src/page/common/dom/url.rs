@@ -70,7 +70,7 @@ pub fn options() -> Options {
 
 /// Returns `false` with `hide=exits`, with which a host page grades its task. See also `exits::can_leave`.
 pub fn shows_exits() -> bool {
-    !options().hide.has(embed::Part::Exits)
+    !options().hide.has(embed::PagePart::Exits)
 }
 
 /// Returns whether the page shows the script that a teacher has packed into it, so that its reader is a student.
@@ -111,6 +111,19 @@ pub fn edited(remove: &[&str], add: Option<String>) -> Option<String> {
 pub fn set_switch(name: &str, is_on: bool) -> Option<()> {
     let url = with_fragment(edited(&[name], is_on.then(|| name.to_owned())))?;
     let history = history()?;
+    history.replace_state_with_url(&history.state().ok()?, "", Some(&url)).ok()
+}
+
+/// Opens the link with this fragment, in a new history entry.
+pub fn follow_fragment(fragment: &str) {
+    window().and_then(|window| window.location().set_hash(fragment).ok());
+}
+
+/// Replaces the fragment of the current history entry, or removes it if `fragment` is empty. Returns `None` if the
+/// browser denies that.
+pub fn replace_fragment(fragment: &str) -> Option<()> {
+    let history = window()?.history().ok()?;
+    let url = format!("{}{}{fragment}", window()?.location().pathname().ok()?, query());
     history.replace_state_with_url(&history.state().ok()?, "", Some(&url)).ok()
 }
 

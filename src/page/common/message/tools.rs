@@ -72,8 +72,8 @@ pub enum GradesMsg {
 #[derive(Debug)]
 pub enum StoryboardMsg {
     Form(Form),
-    /// Continues drawing the steps for one time slice.
-    Continue,
+    /// More steps have been drawn, or all of them.
+    Progressed,
     /// The preview's frame has loaded its document.
     Loaded,
     Print,
@@ -90,8 +90,8 @@ pub enum SvgExportMsg {
     From(Option<Micros>),
     /// Sets only the end.
     To(Option<Micros>),
-    /// Continues drawing the preview for one time slice.
-    Continue,
+    /// The drawing of the preview has advanced, or is finished.
+    Progressed,
     Save,
 }
 

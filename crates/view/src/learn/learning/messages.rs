@@ -7,11 +7,12 @@ use crate::learn::message::TaskMsg;
 use crate::learn::mode::has_single_run;
 use crate::learn::platform::Platform;
 use crate::learn::resumption::{self, StoredTask};
-use crate::learn::script_origin;
 use crate::learn::script_start::{LoadedChallenge, ScriptStart, Task};
 use crate::learn::step::StepContent;
 use crate::learn::task::TaskNote;
 use crate::learn::task_run::{Effect, TaskRun};
+use raftglass_run::OpenResult;
+use raftglass_run::share::SharedTask;
 use raftglass_script::script::ScriptKind;
 use raftglass_sim::Micros;
 use std::rc::Rc;
@@ -165,11 +166,11 @@ impl Learning {
     /// Plays the run's script from its beginning.
     fn restart_script(&self, run: &mut TaskRun<impl Platform>) {
         let Some(script) = self.script() else { return };
-        let is_shared = self.source_script.is_some() && !script_origin::is_in_url(run.platform, &script);
+        let is_shared = matches!(run.session.open_result(), OpenResult::Shared(_));
         let is_task = !matches!(script.kind(), ScriptKind::Figure | ScriptKind::PlainRun);
         let is_single_run = has_single_run(&self.options);
         if is_shared && is_task && !is_single_run {
-            return run.emit(Effect::OpenShared(script));
+            return run.emit(Effect::OpenShared(SharedTask::unnamed(&script)));
         }
         let start = if self.source_script.is_some() && is_single_run {
             ScriptStart::authored(Rc::new(script), None, Micros::ZERO, &self.options)

@@ -4,9 +4,9 @@ use super::MAX_STEPS;
 use crate::learn::scene::{Scene, prompt_is_next};
 use crate::share::picture::{play, still_of_scene};
 use crate::stage::board::Plan;
+use raftglass_input::Pause;
 use raftglass_script::script::{Challenge, Failure, Line, PlayerState, Script, ScriptPlayer};
 use raftglass_sim::World;
-use raftglass_trace::Pause;
 use std::ops::Range;
 
 /// A picture with the texts that the reader sees beside it.
