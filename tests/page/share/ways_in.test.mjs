@@ -51,7 +51,7 @@ async function site(t, script) {
     "inline.html": hostPage({ body: `<raft-glass><script type="text/raft">${script}</script></raft-glass>` }),
     "host.js": " ",
     "host.css": " ",
-    "start.html": read("www/scorm/start.html").replace(/\{(\w+)\}/g, (_, name) => fields[name] ?? name),
+    "start.html": read("www/scorm/start.html").replace(/\{(\w+)\}/g, (_, name) => fields[name] ?? name).replace("<title>", '<link rel="icon" href="data:,">$&'),
     "scorm.js": read("www/scorm/scorm.js"),
     "scorm.css": read("www/scorm/scorm.css"),
   };
@@ -159,7 +159,7 @@ test("a reload keeps the answer in a shared task, and in a shared run of it", as
   for (const attempt of [false, true]) {
     const link = await linkOf(sender, { attempt });
     const page = await open(link);
-    await (attempt ? page.locator(".arrived") : card(page)).waitFor();
+    if (attempt) await page.locator(".arrived").waitFor();
     const { digest } = await answerQuiz(page);
     await page.locator(".arrived").waitFor({ state: "detached" });
     await page.reload();

@@ -78,10 +78,10 @@ impl Player {
             let head = run.travel.as_ref().and_then(|travel| travel.head(run.session, travel.active()));
             self.position = Position::of(head.unwrap_or(run.session.world()));
         }
-        if let Some(Departure::RecoveryPrepared(start)) = &self.departure {
-            let has_acted = run.session.world().record().actions().len() > start.actions.len();
-            let start = if has_acted { self.end_faults_after_action(run) } else { start.clone() };
-            self.departure = Some(Departure::DetourPrepared(start));
+        if let Some(Departure::RecoveryPrepared(start)) = &self.departure
+            && run.session.world().record().actions().len() > start.actions.len()
+        {
+            self.departure = Some(Departure::Detour(self.end_faults_after_action(run)));
         }
         let here = Position::of(run.session.world());
         let is_past = run.session.is_past();
@@ -92,7 +92,11 @@ impl Player {
                 self.departure = Some(Departure::Detour(start.clone()));
                 Relation::OnDetour
             }
-            Some(Departure::DetourPrepared(start)) if start.leads_to(&here) => Relation::OnDetour,
+            Some(Departure::DetourPrepared(start) | Departure::RecoveryPrepared(start))
+                if start.leads_to(&here) =>
+            {
+                Relation::OnDetour
+            }
             // The reader has undone all their actions.
             Some(Departure::Detour(start)) if *start == here && !is_past => return self.return_to_step(run),
             _ if here == self.position && !is_past => Relation::AtScript,
