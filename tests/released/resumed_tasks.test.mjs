@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
+import { openBranch } from "../page/harness/branches.mjs";
 import { Cluster } from "../page/harness/cluster.mjs";
 import { passing } from "../page/harness/frames.mjs";
 import { openPage } from "../page/harness/open.mjs";
@@ -48,10 +49,8 @@ test("a lesson whose record has the recovery of 0.10.0 resumes at its last step,
   const cluster = new Cluster(page);
   await cluster.until(({ servers }) => servers.filter(({ role }) => role === "stopped").length === 2, "S4 and S5 to be stopped");
   for (const [name, digest] of [["branch 1", digests.recovered], ["branch 2", digests.detour]]) {
-    await page.getByRole("button", { name: /^Branches: 3 in total/ }).click();
-    await page.locator("dialog").getByRole("button", { name: `Open ${name}` }).click();
+    await openBranch(page, name);
     await showsDigest(page, digest);
-    await page.keyboard.press("Escape");
   }
 });
 

@@ -9,6 +9,15 @@ export async function openShare(page) {
   await linkField(page).waitFor();
 }
 
+/**
+ * Switches the open dialog from the link to the task to the link to the run.
+ * @param {import("playwright-core").Page} page
+ */
+export async function chooseOwnRun(page) {
+  await page.getByLabel("Link to my own run instead").check();
+  await page.getByText(/^[\d,]+ characters/).waitFor();
+}
+
 /** Saves the run as a file; gives its name and text. */
 export async function fileOf(page) {
   await openShare(page);

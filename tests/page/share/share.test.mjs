@@ -7,7 +7,7 @@ import { dropFile } from "../harness/drop.mjs";
 import { Cluster, storage } from "../harness/cluster.mjs";
 import { advanceUntil } from "../harness/frames.mjs";
 import { bootState, openCluster, pastOpen } from "../harness/open.mjs";
-import { fileOf, linkField, openShare } from "../harness/share.mjs";
+import { chooseOwnRun, fileOf, linkField, openShare } from "../harness/share.mjs";
 import { soon } from "../harness/soon.mjs";
 
 const FAST = { query: "?speed=10&seed=91", context: { permissions: ["clipboard-read", "clipboard-write"] } };
@@ -22,8 +22,9 @@ async function played(cluster) {
   return (await cluster.stop()).digest;
 }
 
-async function linkOf(page) {
+async function linkOf(page, { inTask = false } = {}) {
   await openShare(page);
+  if (inTask) await chooseOwnRun(page);
   const link = await linkField(page).inputValue();
   await page.keyboard.press("Escape");
   return link;
@@ -244,7 +245,7 @@ test("a script's run is shared with its notes and questions", async (t) => {
   await advanceUntil(lesson(page).getByText("Look at S1."));
   await lesson(page).getByRole("button", { name: "Next" }).click();
   await advanceUntil(lesson(page).getByText("Who is stopped?"));
-  const second = await secondPage(context, await linkOf(page));
+  const second = await secondPage(context, await linkOf(page, { inTask: true }));
   const other = await arrived(second);
   // It stands where it was left, and goes on from there.
   await advanceUntil(lesson(second).getByText("Who is stopped?"));
@@ -252,7 +253,7 @@ test("a script's run is shared with its notes and questions", async (t) => {
   await lesson(second).getByRole("button", { name: "S1" }).click();
   await advanceUntil(lesson(second).getByText("Right."));
   // Who opens it at its end reads it from its beginning.
-  const third = await secondPage(context, await linkOf(second));
+  const third = await secondPage(context, await linkOf(second, { inTask: true }));
   await arrived(third);
   await third.getByRole("button", { name: "Watch from the beginning" }).click();
   await advanceUntil(lesson(third).getByText("Look at S1."));

@@ -10,7 +10,7 @@ import { advanceUntil, passing } from "../harness/frames.mjs";
 import { hostPage, openAt } from "../harness/host.mjs";
 import { bootState } from "../harness/open.mjs";
 import { serve } from "../harness/server.mjs";
-import { linkField, openShare } from "../harness/share.mjs";
+import { chooseOwnRun, linkField, openShare } from "../harness/share.mjs";
 import { offlineProfile, savePage } from "../harness/single-file.mjs";
 import { soon } from "../harness/soon.mjs";
 import { card, press, shows } from "../harness/tasks.mjs";
@@ -43,7 +43,7 @@ wait until S3 leader
 `;
 
 /** Serves `script` as a file, in two elements and in a SCORM package. Returns a function that opens a path in a new profile. */
-async function site(t, script) {
+function site(t, script) {
   const fields = { lang: "en", counts: "best", script: "own.raft", kind: "lesson", name: "" };
   const files = {
     "own.raft": script,
@@ -56,10 +56,9 @@ async function site(t, script) {
     "scorm.css": read("www/scorm/scorm.css"),
   };
   const respondInstead = (name) => files[name] && { headers: { "content-type": TYPES[name.split(".").pop()] ?? "text/plain" }, body: files[name] };
-  const server = await serve({ policy: { "frame-src": "'self'" }, respondInstead, test: t.name });
-  t.after(() => server.close());
   return async (path) => {
-    const { page, frameOf } = await openAt(t, new URL(path, server.url).href, { context: { serviceWorkers: "block" } });
+    const server = await serve({ policy: { "frame-src": "'self'" }, respondInstead, test: t.name });
+    const { page, frameOf } = await openAt(t, server.url + path, { context: { serviceWorkers: "block" }, servers: [server] });
     const app = path.endsWith(".html") ? await frameOf("raft-glass") : page;
     await bootState(app, "running");
     return app;
@@ -72,13 +71,13 @@ async function dropped(open, script) {
   return page;
 }
 
+/** Returns the fragment of the link in the Share dialog. */
 async function linkOf(page, { attempt = false } = {}) {
   await openShare(page);
-  if (attempt) await page.getByLabel("Link to my own run instead").check();
-  await settled(page);
+  if (attempt) await chooseOwnRun(page);
   const link = await linkField(page).inputValue();
   await page.keyboard.press("Escape");
-  return link;
+  return new URL(link).hash;
 }
 
 /** Waits for a step with this text, and returns its cluster, the kind of its picture, its labels and its card. */
@@ -91,7 +90,8 @@ async function screen(app, text) {
     digest,
     picture: classes.split(" ").filter((name) => /^(guided|challenge|with(out)?-)/.test(name)),
     labels: await app.locator(".board > ul li").allTextContents(),
-    card: await card(app).locator(".lesson-place, .lesson-says").allTextContents(),
+    // A result code, and the advice beside it, depend on the file's name and on the host.
+    card: (await card(app).locator(".lesson-place, .lesson-says").allTextContents()).map((part) => part.split("Result code")[0]),
   };
 }
 
@@ -120,7 +120,7 @@ const WALKS = {
 
 for (const [name, [script, walk]] of Object.entries(WALKS)) {
   test(`${name} shows the same at each step, however it is opened`, async (t) => {
-    const open = await site(t, script);
+    const open = site(t, script);
     const sender = await dropped(open, script);
     const expected = await walk(sender);
     const ways = ["src.html", "inline.html", "start.html", `?${new URLSearchParams({ script })}`, "?script-url=own.raft", await linkOf(sender)];
@@ -132,7 +132,7 @@ for (const [name, [script, walk]] of Object.entries(WALKS)) {
 }
 
 test("a lesson's faults end when its reader plays on or acts, but not when its host plays", async (t) => {
-  const app = await (await site(t, QUIZ))("src.html");
+  const app = await site(t, QUIZ)("src.html");
   const { digest } = await answerQuiz(app);
   const cluster = new Cluster(app);
   const call = (method) => app.page().locator("raft-glass").evaluate((element, name) => element[name](), method);
@@ -153,7 +153,7 @@ test("a lesson's faults end when its reader plays on or acts, but not when its h
 });
 
 test("a reload keeps the answer in a shared task, and in a shared run of it", async (t) => {
-  const open = await site(t, QUIZ);
+  const open = site(t, QUIZ);
   const sender = await dropped(open, QUIZ);
   await shows(sender, "Is there still");
   for (const attempt of [false, true]) {
@@ -165,14 +165,14 @@ test("a reload keeps the answer in a shared task, and in a shared run of it", as
     await page.reload();
     assert.equal((await screen(page, "Three of five")).digest, digest);
     await shows(page, "0 of 1 question");
-    if (!attempt) assert.equal(page.url(), link, "a bookmark would not lead to the task");
+    if (!attempt) assert.equal(new URL(page.url()).hash, link, "a bookmark would not lead to the task");
     await card(page).getByRole("button", { name: "Close" }).click();
-    await soon(() => page.url(), link.split("#")[0]);
+    await soon(() => new URL(page.url()).hash, "");
   }
 });
 
 test("a shared challenge survives a reload at its solution", async (t) => {
-  const open = await site(t, CHALLENGE);
+  const open = site(t, CHALLENGE);
   const sender = await dropped(open, CHALLENGE);
   await shows(sender, "S3 leads");
   const page = await open(await linkOf(sender));
@@ -185,7 +185,7 @@ test("a shared challenge survives a reload at its solution", async (t) => {
 });
 
 test("the first action saves a shared run", async (t) => {
-  const open = await site(t, "");
+  const open = site(t, "");
   const sender = await open("?paused&seed=7");
   const page = await open(await linkOf(sender));
   await page.locator(".arrived").waitFor();
@@ -198,7 +198,7 @@ test("the first action saves a shared run", async (t) => {
 
 test("a duration without a unit is an error where its author can correct it, and a warning in a link", async (t) => {
   const script = "raftglass servers=3\nwait 2000\n> Two seconds later.";
-  const open = await site(t, script);
+  const open = site(t, script);
   for (const way of ["src.html", "inline.html", "?script-url=own.raft"]) {
     const app = await open(way);
     await app.getByText(/Line 2, column 6: “2000” has no unit/).waitFor();
