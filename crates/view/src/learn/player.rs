@@ -155,9 +155,9 @@ impl Player {
         Script { lines: self.script_player.lines().to_vec() }
     }
 
-    /// Returns the number of actions that the script has applied, or `None` if the reader's are among them.
+    /// Returns the number of actions that the script and its recovery have applied, or `None` if the reader's are among them.
     pub fn own_action_count(&self) -> Option<usize> {
-        (!self.has_reader_actions).then_some(self.position.actions.len())
+        (!self.has_reader_actions).then_some(self.played_on_from().unwrap_or(&self.position).actions.len())
     }
 
     /// Returns whether the reader has answered a question, or changed the cluster while the script had a step.

@@ -130,14 +130,26 @@ fn the_host_ends_no_fault_and_the_reader_ends_none_of_the_host() {
 }
 
 #[test]
-fn a_reload_returns_to_the_last_step_and_keeps_the_detour() {
-    let mut tab = at_last_step(LESSON, "");
-    tab.act(Action::Crash { server: server(2) });
-    tab.play(3);
-    tab.reload();
-    tab.play(20);
-    assert!(is_as_left(&tab));
-    assert_eq!(tab.navigate(|travel, _| travel.history().branches().count()), 2);
+fn a_reload_returns_to_the_last_step_and_keeps_only_the_actions_of_the_reader() {
+    let crash = Action::Crash { server: server(2) };
+    for (plays_on, acts, branches) in [(true, false, 1), (false, true, 2), (true, true, 3)] {
+        let mut tab = at_last_step(LESSON, "");
+        if plays_on {
+            press_play(&mut tab);
+        }
+        assert!(!acts || tab.act(crash.clone()));
+        for _ in 0..2 {
+            tab.play(3);
+            tab.reload();
+            tab.play(20);
+            assert!(is_as_left(&tab));
+            let has_crash = tab.navigate(|travel, _| {
+                let records = travel.history().branches().map(|branch| branch.record().actions().clone());
+                records.map(|actions| actions.iter().any(|placed| placed.action == crash)).collect::<Vec<_>>()
+            });
+            assert_eq!((has_crash.len(), has_crash.contains(&true)), (branches, acts));
+        }
+    }
 }
 
 #[test]

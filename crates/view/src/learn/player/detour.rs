@@ -31,6 +31,8 @@ pub(super) enum Departure {
     /// The same at a lesson's last step, whose faults end after the action.
     RecoveryPrepared(Position),
     Detour(Position),
+    /// The cluster plays on from the last step, in the script's branch. At this position, its recovery has ended.
+    PlayingOn(Position),
     /// The host page has run lines with which the script cannot continue.
     Host,
 }
@@ -73,7 +75,8 @@ impl Player {
             self.adopt_actions(run.session);
         }
         let active = run.travel.as_ref().map(|travel| travel.active());
-        if self.is_done() && (self.branch.is_none() || self.branch == active) {
+        let is_own_branch = self.branch.is_none() || self.branch == active;
+        if self.is_done() && is_own_branch && self.played_on_from().is_none() {
             // After the last step, the host or typed lines may move the script's own branch on.
             let head = run.travel.as_ref().and_then(|travel| travel.head(run.session, travel.active()));
             self.position = Position::of(head.unwrap_or(run.session.world()));
@@ -92,11 +95,11 @@ impl Player {
                 self.departure = Some(Departure::Detour(start.clone()));
                 Relation::OnDetour
             }
-            Some(Departure::DetourPrepared(start) | Departure::RecoveryPrepared(start))
-                if start.leads_to(&here) =>
-            {
-                Relation::OnDetour
-            }
+            Some(
+                Departure::DetourPrepared(start)
+                | Departure::RecoveryPrepared(start)
+                | Departure::PlayingOn(start),
+            ) if start.leads_to(&here) => Relation::OnDetour,
             // The reader has undone all their actions.
             Some(Departure::Detour(start)) if *start == here && !is_past => return self.return_to_step(run),
             _ if here == self.position && !is_past => Relation::AtScript,
@@ -115,6 +118,12 @@ impl Player {
     /// Prepares the run for the reader's `actions`, which the caller applies next.
     pub fn before_reader_acts(&mut self, run: &mut TaskRun<impl Platform>, actions: &[Action]) {
         self.follow(run);
+        if self.is_on_detour() && self.played_on_from().is_some() && !run.session.is_past() {
+            // A reload replays the script's branch, and keeps only the others.
+            let here = Position::of(run.session.world());
+            here.branch_off(run);
+            self.departure = Some(Departure::DetourPrepared(here));
+        }
         if !self.has_step() || self.is_on_detour() || self.mode.reader_actions == ReaderActions::Kept {
             return;
         }
@@ -137,7 +146,7 @@ impl Player {
         }
         // In the past, the first action starts the branch.
         if is_at_script {
-            self.branch_off(run);
+            self.position.branch_off(run);
         }
         run.act_all(run.session.world().normal_timers());
         let start = Position::of(run.session.world());
@@ -149,13 +158,6 @@ impl Player {
         });
         self.relation = Relation::OnDetour;
         run.playing = true;
-    }
-
-    /// Starts a branch at the script's position.
-    pub(super) fn branch_off(&self, run: &mut TaskRun<impl Platform>) {
-        if let Some(travel) = &mut run.travel {
-            travel.return_to(run.session, travel.active(), self.position.place, self.position.actions.len());
-        }
     }
 
     /// Lets the script continue with the actions of the host's lines, unless these have let time pass.

@@ -38,14 +38,21 @@ impl Player {
         if self.relation != Relation::AtScript || run.travel.is_none() {
             return;
         }
-        self.branch_off(run);
         if self.mode.end == End::HeldThenRecovered {
             let later = self.actions_after_end(run.session.world());
             run.act_all(run.session.world().normal_timers());
             self.end_faults(run, later);
         }
-        self.departure = Some(Departure::DetourPrepared(Position::of(run.session.world())));
+        self.departure = Some(Departure::PlayingOn(Position::of(run.session.world())));
         self.relation = Relation::OnDetour;
+    }
+
+    /// Returns the position after the recovery, if the cluster plays on in the script's branch.
+    pub(super) fn played_on_from(&self) -> Option<&Position> {
+        match &self.departure {
+            Some(Departure::PlayingOn(start)) => Some(start),
+            _ => None,
+        }
     }
 
     /// Ends the faults after the reader's first action at the last step. Returns the position to which one *Undo* leads,

@@ -28,6 +28,13 @@ impl Position {
         is_restored
     }
 
+    /// Starts a branch at this position of the active branch.
+    pub(super) fn branch_off(&self, run: &mut TaskRun<impl Platform>) {
+        if let Some(travel) = &mut run.travel {
+            travel.return_to(run.session, travel.active(), self.place, self.actions.len());
+        }
+    }
+
     /// Shows this position of the active branch.
     pub(super) fn show(&self, run: &mut TaskRun<impl Platform>) {
         if let Some(travel) = &mut run.travel {
