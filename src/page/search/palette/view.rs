@@ -274,7 +274,7 @@ fn fetch_questions(ctx: &Context<PaletteView>) {
 
 fn description(completion: &Offer) -> &'static str {
     match completion.sort {
-        OfferKind::Command(word) => text::command_explained(word),
+        OfferKind::Command(word) => text::command_explained(word).unwrap_or_default(),
         OfferKind::Word(word) => text::word_explained(word),
         OfferKind::Setting(name) => text::setting_explained(name),
         OfferKind::Server(_) => text::A_SERVER.as_str(),

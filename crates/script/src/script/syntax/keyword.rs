@@ -116,9 +116,12 @@ keywords! {
         Turn = "dial", "dial latency 5..15ms", Other;
         Disk = "disk", "disk S1 wipe", Other;
     }
-    /// The keyword of any other line.
+    /// The keyword of the line that starts a run.
+    Setup(SetupWord) {
+        Raftglass = "raftglass", "raftglass servers=3", Other;
+    }
+    /// The keyword of a line that works only in a script. Completion and the command palette never offer it.
     Line(LineWord) {
-        Setup = "raftglass", "raftglass servers=3", Other;
         Answer = "answer", r#"answer "It votes for S3" when S2 vote S3"#, Sentence;
         Because = "because", r#"because "A server has one vote per term.""#, Sentence;
         Show = "show", "show S1", Other;
@@ -133,8 +136,7 @@ keywords! {
 }
 
 /// All words that can start a step.
-pub(crate) const STEP_WORDS: &[&str] =
-    Keyword::WORDS.split_at(Keyword::WORDS.len() - LineWord::WORDS.len()).0;
+pub(crate) const STEP_WORDS: &[&str] = Keyword::WORDS.split_at(StepWord::WORDS.len() + Verb::WORDS.len()).0;
 
 #[cfg(test)]
 mod tests {

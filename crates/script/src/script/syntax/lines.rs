@@ -238,6 +238,10 @@ impl Line {
                 Line::Step { place: Some(read_place(reader)?), step: Step::read(reader)? }
             }
             text => match Keyword::of(text) {
+                Some(Keyword::Setup(_)) => {
+                    reader.word();
+                    Line::Setup(Header::read(reader)?)
+                }
                 Some(Keyword::Line(keyword)) => Line::read_keyword_line(keyword, reader)?,
                 Some(Keyword::Step(_) | Keyword::Action(_)) => {
                     Line::Step { place: None, step: Step::read(reader)? }
@@ -252,7 +256,6 @@ impl Line {
     fn read_keyword_line(keyword: LineWord, reader: &mut Reader<'_>) -> Result<Line, LineError> {
         reader.word();
         Ok(match keyword {
-            LineWord::Setup => Line::Setup(Header::read(reader)?),
             LineWord::Answer => {
                 let (text, when) = read_text_and_condition(reader)?;
                 Line::Guess { text, when }

@@ -1,7 +1,7 @@
 //! Printing and parsing of the setup line. Settings may appear in any order, and omitted ones have the page's
 //! defaults.
 
-use super::keyword::LineWord;
+use super::keyword::SetupWord;
 use super::line_error::{Expected, LineError};
 use super::reader::{Reader, Word};
 use super::setting_value::Value;
@@ -9,7 +9,7 @@ use crate::script::corrections::lenient;
 use raftglass_sim::Setup;
 
 /// The keyword that starts a setup line.
-pub(crate) const SETUP_KEYWORD: &str = LineWord::Setup.word();
+pub(crate) const SETUP_KEYWORD: &str = SetupWord::Raftglass.word();
 
 /// The name of the engine version setting.
 const ENGINE: &str = "engine";

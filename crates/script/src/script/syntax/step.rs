@@ -144,7 +144,9 @@ impl Step {
                 *reader = start;
                 ActionByRole::read_with(reader, Step::read_action)
             }
-            Some(Keyword::Line(_)) | None => Err(reader.error(word, Expected::OneOf(STEP_WORDS))),
+            Some(Keyword::Setup(_) | Keyword::Line(_)) | None => {
+                Err(reader.error(word, Expected::OneOf(STEP_WORDS)))
+            }
         }
     }
 
