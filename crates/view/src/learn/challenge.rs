@@ -1,6 +1,5 @@
 //! An attempt at a challenge, which is evaluated as the run progresses.
 
-use super::message::TaskMsg;
 use super::platform::Platform;
 use super::replay;
 use super::scene::Scene;
@@ -128,31 +127,22 @@ impl ChallengeTask {
         }))
     }
 
-    pub fn handle_message(&mut self, run: &mut TaskRun<impl Platform>, msg: &TaskMsg) {
+    pub fn show_solution(&self, run: &mut TaskRun<impl Platform>) {
         let loaded = self.view.loaded.clone();
-        let start = match msg {
-            TaskMsg::Hint => {
-                self.view.hints_shown += 1;
-                return;
-            }
-            TaskMsg::Solution => {
-                ScriptStart::continuing(loaded.challenge.script.clone(), Task::Solution(loaded), run.id())
-            }
-            TaskMsg::ReplayCorrectly => {
-                let Some(script) = self.replay() else {
-                    return run.emit(Effect::BriefNotice(text::NO_DIFFERENCE));
-                };
-                let until = replay::first_own_line(&script.lines);
-                ScriptStart {
-                    at: SCRIPT_END,
-                    until,
-                    ..ScriptStart::continuing(script, Task::Solution(loaded), run.id())
-                }
-            }
-            TaskMsg::Restart => ScriptStart::of_challenge(loaded, run.id()),
-            _ => return,
-        };
+        let start =
+            ScriptStart::continuing(loaded.challenge.script.clone(), Task::Solution(loaded), run.id());
         run.emit(Effect::Open(start.into()));
+    }
+
+    pub fn replay_correctly(&self, run: &mut TaskRun<impl Platform>) {
+        let Some(script) = self.replay() else { return run.emit(Effect::BriefNotice(text::NO_DIFFERENCE)) };
+        let until = replay::first_own_line(&script.lines);
+        let start = ScriptStart::continuing(script, Task::Solution(self.view.loaded.clone()), run.id());
+        run.emit(Effect::Open(ScriptStart { at: SCRIPT_END, until, ..start }.into()));
+    }
+
+    pub fn restart(&self, run: &mut TaskRun<impl Platform>) {
+        run.emit(Effect::Open(ScriptStart::of_challenge(self.view.loaded.clone(), run.id()).into()));
     }
 
     /// Returns the script that repeats the solved attempt on a correct cluster.

@@ -151,7 +151,21 @@ impl QuestionTask {
                         .emit(question_generation::next_question(filter, series, length, id.cloned()).into()),
                 }
             }
-            _ => {}
+            // `Learning` handles these, or a question has no such button.
+            TaskMsg::Back
+            | TaskMsg::ReturnToScript
+            | TaskMsg::Hint
+            | TaskMsg::Press(_)
+            | TaskMsg::ReplayCorrectly
+            | TaskMsg::Restart
+            | TaskMsg::StartAgain
+            | TaskMsg::OpenPreviousRun
+            | TaskMsg::Close
+            | TaskMsg::Stop
+            | TaskMsg::NextLine
+            | TaskMsg::ChallengeFetched(_)
+            | TaskMsg::Recover(_)
+            | TaskMsg::RunSlice => {}
         }
     }
 

@@ -1,7 +1,6 @@
 //! The open playable figure: its presses, *Show me*, and its view model.
 
 use super::Learning;
-use crate::learn::message::TaskMsg;
 use crate::learn::platform::Platform;
 use crate::learn::playable::{self, ButtonView, Commentary, GoalView, PlayableView};
 use crate::learn::player::Player;
@@ -47,30 +46,22 @@ impl Learning {
         !self.options.paused && !platform.prefers_reduced_motion()
     }
 
-    /// Handles a message of a playable figure. Returns `false` if it works as in any challenge.
-    pub(super) fn handle_figure_message(&mut self, run: &mut TaskRun<impl Platform>, msg: &TaskMsg) -> bool {
-        let Some(loaded) = self.loaded_figure() else { return false };
-        match msg {
-            TaskMsg::Press(index) => self.press(run, &loaded, *index),
-            TaskMsg::Solution => self.show_solution(run, loaded),
-            TaskMsg::Restart => run.emit(Effect::Open(ScriptStart::of_challenge(loaded, None).into())),
-            TaskMsg::OpenPreviousRun => {
-                let is_stored =
-                    self.player.as_ref().is_some_and(|player| player.start.previous_run.is_some());
-                let Some(attempt) = self.visit.suspended_attempt.take().filter(|_| !is_stored) else {
-                    return false;
-                };
-                let start = ScriptStart::of_challenge(loaded, None);
-                run.emit(Effect::Open(
-                    ScriptStart { script: attempt.script, continues_attempt: true, ..start }.into(),
-                ));
-            }
-            _ => return false,
-        }
+    /// Replays the attempt that *Show me* has suspended. Returns `false` if there is none, or if it is a stored run.
+    pub(super) fn resume_suspended_attempt(
+        &mut self,
+        run: &mut TaskRun<impl Platform>,
+        loaded: Rc<LoadedChallenge>,
+    ) -> bool {
+        let is_stored = self.player.as_ref().is_some_and(|player| player.start.previous_run.is_some());
+        let Some(attempt) = self.visit.suspended_attempt.take().filter(|_| !is_stored) else { return false };
+        let start = ScriptStart::of_challenge(loaded, None);
+        run.emit(Effect::Open(
+            ScriptStart { script: attempt.script, continues_attempt: true, ..start }.into(),
+        ));
         true
     }
 
-    fn press(&mut self, run: &mut TaskRun<impl Platform>, loaded: &LoadedChallenge, index: usize) {
+    pub(super) fn press(&mut self, run: &mut TaskRun<impl Platform>, loaded: &LoadedChallenge, index: usize) {
         let Some(button) = loaded.challenge.buttons.get(index) else { return };
         // Even a refused press starts the cluster, which may be about to elect the missing leader.
         run.playing = true;
@@ -85,7 +76,7 @@ impl Learning {
         run.session.ignore_past_violations();
     }
 
-    fn show_solution(&mut self, run: &mut TaskRun<impl Platform>, loaded: Rc<LoadedChallenge>) {
+    pub(super) fn show_solution(&mut self, run: &mut TaskRun<impl Platform>, loaded: Rc<LoadedChallenge>) {
         let Some(ticks) = self.challenge().map(|view| view.reached_goals.clone()) else { return };
         run.go_to_present();
         let script = Rc::new(replay_of(run.session.world()));

@@ -22,10 +22,17 @@ impl Learning {
         if matches!(msg, TaskMsg::Choose(_) | TaskMsg::Submit | TaskMsg::Hint) {
             run.remember_attempt();
         }
-        if self.handle_figure_message(run, msg) {
-            return;
-        }
+        let figure = self.loaded_figure();
         match (msg, &mut self.task) {
+            (TaskMsg::Press(index), _) if let Some(figure) = &figure => {
+                return self.press(run, figure, *index);
+            }
+            (TaskMsg::Solution, _) if let Some(figure) = &figure => {
+                return self.show_solution(run, figure.clone());
+            }
+            (TaskMsg::Restart, _) if let Some(figure) = &figure => {
+                return run.emit(Effect::Open(ScriptStart::of_challenge(figure.clone(), None).into()));
+            }
             (TaskMsg::Stop, _) => self.stop(run),
             (TaskMsg::Close, _) if self.is_task_run && !has_single_run(&self.options) => {
                 return self.leave(run);
@@ -38,7 +45,12 @@ impl Learning {
                     player.next_line(run.session);
                 }
             }
-            (TaskMsg::OpenPreviousRun, _) => self.open_previous_run(run),
+            (TaskMsg::OpenPreviousRun, _) => {
+                if figure.is_some_and(|figure| self.resume_suspended_attempt(run, figure)) {
+                    return;
+                }
+                self.open_previous_run(run);
+            }
             (TaskMsg::Solution, None) => {
                 // The end comes after the last step.
                 if let Some(last) = self.player.as_ref().and_then(|player| player.bookmark()) {
@@ -49,14 +61,30 @@ impl Learning {
             }
             (TaskMsg::Recover(id), _) => self.needs_recovery |= run.session.run() == Some(id),
             (TaskMsg::ChallengeFetched(loaded), _) => self.set_challenge(loaded, run),
-            (msg, Some(OpenTask::Challenge(challenge))) => {
-                if let (TaskMsg::Hint, Some(id)) = (msg, run.session.run()) {
+            (TaskMsg::Hint, Some(OpenTask::Challenge(challenge))) => {
+                if let Some(id) = run.session.run() {
                     resumption::count_hint(run.platform, id);
                 }
-                challenge.handle_message(run, msg);
+                challenge.view.hints_shown += 1;
             }
-            (_, Some(OpenTask::Rules | OpenTask::Question(_))) => {}
-            (msg, None) => self.handle_lesson_message(run, msg),
+            (TaskMsg::Solution, Some(OpenTask::Challenge(challenge))) => challenge.show_solution(run),
+            (TaskMsg::ReplayCorrectly, Some(OpenTask::Challenge(challenge))) => {
+                challenge.replay_correctly(run)
+            }
+            (TaskMsg::Restart, Some(OpenTask::Challenge(challenge))) => challenge.restart(run),
+            (TaskMsg::Restart, None) => self.restart_script(run),
+            (TaskMsg::Continue, None) => self.continue_lesson(run),
+            (TaskMsg::Back, None) => self.go_back(run),
+            (TaskMsg::ReturnToScript, None) => self.return_to_script(run),
+            (TaskMsg::Choose(line), None) => self.choose_answer(run, *line),
+            // The open task has no such button.
+            (TaskMsg::Hint | TaskMsg::Press(_) | TaskMsg::ReplayCorrectly, _)
+            | (TaskMsg::Restart | TaskMsg::Back | TaskMsg::ReturnToScript, Some(_)) => {}
+            // The page handles the card of an exam question, and *Start again*.
+            (TaskMsg::Type(_) | TaskMsg::Submit | TaskMsg::Reveal(_) | TaskMsg::StartAgain, _)
+            | (TaskMsg::Continue | TaskMsg::Choose(_) | TaskMsg::Solution, Some(_)) => {}
+            // The refresh after each message does the work.
+            (TaskMsg::RunSlice, _) => {}
         }
         self.recover_if_needed(run);
     }
@@ -156,9 +184,8 @@ impl Learning {
 
     fn show_challenge(&mut self, loaded: &Rc<LoadedChallenge>, run: &mut TaskRun<impl Platform>) {
         self.task = ChallengeTask::new(loaded.clone()).map(|mut challenge| {
-            for _ in 0..run.session.run().map_or(0, |id| resumption::hints_shown(run.platform, id)) {
-                challenge.handle_message(run, &TaskMsg::Hint);
-            }
+            challenge.view.hints_shown =
+                run.session.run().map_or(0, |id| resumption::hints_shown(run.platform, id).into());
             OpenTask::Challenge(challenge)
         });
     }
@@ -180,47 +207,57 @@ impl Learning {
         run.emit(Effect::Open(start.into()));
     }
 
-    /// Handles a message of a lesson's card.
-    fn handle_lesson_message(&mut self, run: &mut TaskRun<impl Platform>, msg: &TaskMsg) {
-        if let TaskMsg::Restart = msg {
-            return self.restart_script(run);
-        }
+    /// Removes what belongs to the step that the reader leaves.
+    fn leave_step(&mut self, run: &mut TaskRun<impl Platform>) {
         self.tried_other_action = false;
         if !run.panels_open && self.scene.is_some() {
             // The next step's text needs the room of the selection's card.
             run.emit(Effect::ClearSelection);
         }
-        if matches!(msg, TaskMsg::Continue) && (self.continue_interrupted() || self.history_forward(run)) {
+    }
+
+    fn continue_lesson(&mut self, run: &mut TaskRun<impl Platform>) {
+        self.leave_step(run);
+        if self.continue_interrupted() || self.history_forward(run) {
             return;
         }
         let Some(player) = &mut self.player else { return };
         player.follow(run);
-        match msg {
-            TaskMsg::Continue => {
-                self.offers_replay = false;
-                let has_diverged = player.has_diverged();
-                player.return_with_actions(run);
-                run.session.ignore_past_violations();
-                // After a detour between two steps, the reader still gets to see the rest of the way.
-                if has_diverged || !player.skip_to_next_step() {
-                    player.proceed_without_answer();
-                }
-                run.playing = true;
-            }
-            TaskMsg::Back => {
-                player.history.back(player.pause());
-                player.return_to_step(run);
-            }
-            TaskMsg::ReturnToScript => player.return_to_step(run),
-            TaskMsg::Choose(line) => {
-                self.offers_replay = false;
-                player.return_with_actions(run);
-                if player.answer(*line, run.session) {
-                    run.playing = !player.is_paused();
-                    position::save_answer(run.platform, player, *line, run.session.run());
-                }
-            }
-            _ => {}
+        self.offers_replay = false;
+        let has_diverged = player.has_diverged();
+        player.return_with_actions(run);
+        run.session.ignore_past_violations();
+        // After a detour between two steps, the reader still gets to see the rest of the way.
+        if has_diverged || !player.skip_to_next_step() {
+            player.proceed_without_answer();
+        }
+        run.playing = true;
+    }
+
+    fn go_back(&mut self, run: &mut TaskRun<impl Platform>) {
+        self.leave_step(run);
+        let Some(player) = &mut self.player else { return };
+        player.follow(run);
+        player.history.back(player.pause());
+        player.return_to_step(run);
+    }
+
+    fn return_to_script(&mut self, run: &mut TaskRun<impl Platform>) {
+        self.leave_step(run);
+        let Some(player) = &mut self.player else { return };
+        player.follow(run);
+        player.return_to_step(run);
+    }
+
+    fn choose_answer(&mut self, run: &mut TaskRun<impl Platform>, line: usize) {
+        self.leave_step(run);
+        let Some(player) = &mut self.player else { return };
+        player.follow(run);
+        self.offers_replay = false;
+        player.return_with_actions(run);
+        if player.answer(line, run.session) {
+            run.playing = !player.is_paused();
+            position::save_answer(run.platform, player, line, run.session.run());
         }
     }
 
