@@ -79,12 +79,7 @@ impl Examples<'_> {
             }
             _ => self.commands(),
         };
-        let quote = |text: &String| {
-            let mut quoted = String::new();
-            quote::write(text, &mut quoted);
-            quoted
-        };
-        texts.iter().map(quote).chain(self.closed_string()).collect()
+        texts.iter().map(|text| quote::quoted(text)).chain(self.closed_string()).collect()
     }
 
     fn commands(&self) -> Vec<String> {

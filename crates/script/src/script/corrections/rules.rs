@@ -132,9 +132,7 @@ impl Corrector<'_> {
     fn quote_command(&self) -> Option<(Range<usize>, String)> {
         let command = self.line[self.at..].trim_end_matches(is_space);
         command.parse::<Proposal>().ok()?;
-        let mut quoted = String::new();
-        quote::write(command, &mut quoted);
-        Some((self.at..self.at + command.len(), quoted))
+        Some((self.at..self.at + command.len(), quote::quoted(command)))
     }
 
     /// Returns the byte range of `word` and the word without trailing punctuation. Returns `None` if it has

@@ -2,7 +2,7 @@
 
 use super::keyword::Verb;
 use super::line_error::{Expected, LineError};
-use super::quote;
+use super::quote::quoted;
 use super::reader::Reader;
 use super::setting_value::Value;
 use crate::script::corrections::lenient;
@@ -172,18 +172,12 @@ arguments! {
     Micros: Value::print, Reader::value;
     Span: Value::print, Reader::value;
     DialValue: print_dial, parse_dial;
-    String: print_text, Reader::quoted;
+    String: quoted, Reader::quoted;
     Vec<ServerSet>: print_groups, parse_groups;
 }
 
 fn parse_client(reader: &mut Reader<'_>) -> Result<ClientId, LineError> {
     reader.number("c", u64::MAX).map(ClientId)
-}
-
-fn print_text(text: &str) -> String {
-    let mut quoted = String::new();
-    quote::write(text, &mut quoted);
-    quoted
 }
 
 fn print_groups(groups: &[ServerSet]) -> String {

@@ -224,7 +224,7 @@ impl fmt::Display for Button {
         let mut start = LineWord::Button.to_string();
         if let Some(label) = &self.label {
             start.push(' ');
-            quote::write(label, &mut start);
+            start.push_str(&quote::quoted(label));
         }
         let operations: Vec<String> = self.operations.iter().map(Operation::to_string).collect();
         write!(f, "{start} {}", operations.join(" and "))

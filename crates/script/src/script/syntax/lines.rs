@@ -5,7 +5,7 @@ use super::button::Button;
 use super::condition::Condition;
 use super::keyword::{Keyword, LineWord, Verb};
 use super::line_error::{Expected, LineError};
-use super::quote;
+use super::quote::quoted;
 use super::reader::{Reader, Word, is_fence};
 use super::record_format::ScriptError;
 use super::setup::{parse_settings, print_settings};
@@ -427,12 +427,6 @@ impl fmt::Display for Line {
             }
         }
     }
-}
-
-fn quoted(text: &str) -> String {
-    let mut quoted = String::new();
-    quote::write(text, &mut quoted);
-    quoted
 }
 
 fn write_prefixed(f: &mut fmt::Formatter<'_>, marker: &str, text: &str) -> fmt::Result {

@@ -16,9 +16,7 @@ impl fmt::Display for Text<'_> {
         if is_plain(self.0) {
             return f.write_str(self.0);
         }
-        let mut quoted = String::new();
-        write(self.0, &mut quoted);
-        f.write_str(&quoted)
+        f.write_str(&quoted(self.0))
     }
 }
 
@@ -44,9 +42,9 @@ pub(crate) fn is_opening(letter: char) -> bool {
     typed::closing_quotes(letter).is_some()
 }
 
-/// Appends `text` to `line` in double quotes, escaping quotes, backslashes and control characters.
-pub(crate) fn write(text: &str, line: &mut String) {
-    line.push('"');
+/// Returns `text` in double quotes, escaping quotes, backslashes and control characters.
+pub(crate) fn quoted(text: &str) -> String {
+    let mut line = String::from('"');
     for character in text.chars() {
         match character {
             '"' => line.push_str("\\\""),
@@ -63,6 +61,7 @@ pub(crate) fn write(text: &str, line: &mut String) {
         }
     }
     line.push('"');
+    line
 }
 
 /// Parses a quoted string at the start of `rest`. Returns its value and the number of bytes consumed.
