@@ -198,12 +198,8 @@ impl PanelTools {
                 None => ImportMsg::Notice(raftglass_text::share::grading::NO_TASK.to_string()).into(),
             });
         }
-        match (msg, &mut self.grades) {
-            (GradesMsg::Save, Some(dialog)) => dialog.save(on),
-            (GradesMsg::ToggleColumn(column), Some(dialog)) => dialog.toggle_column(*column, on),
-            (GradesMsg::ToggleCurrentKey, Some(dialog)) => dialog.toggle_current_key(on),
-            (GradesMsg::Open(_) | GradesMsg::Continue, Some(dialog)) => dialog.grade_slice(on),
-            (_, None) => {}
+        if let Some(dialog) = &mut self.grades {
+            dialog.handle_message(msg, on);
         }
     }
 

@@ -16,7 +16,9 @@ use web_sys::MessageChannel;
 use yew::{Callback, Html};
 
 /// Default time for which a job works before it yields to the browser, in milliseconds.
-pub const SLICE_MS: f64 = 30.0;
+const SLICE_MS: f64 = 30.0;
+/// The same for [`Job::start`]: less than the 16 ms that yew allows a message handler.
+const SHORT_SLICE_MS: f64 = 10.0;
 
 /// A computation that can be interrupted between slices. Dropping it cancels it.
 pub struct Job<T> {
@@ -100,6 +102,16 @@ impl<T: 'static> Job<T> {
             }
         });
         running
+    }
+
+    /// Like [`spawn`](Job::spawn), but runs the first slice at once, so that short work never renders a progress bar.
+    /// If that slice finishes the job, `notify` is not called.
+    pub fn start(self, notify: Callback<()>) -> RunningJob<T> {
+        let mut job = self.with_slice_ms(SHORT_SLICE_MS);
+        match job.run_slice() {
+            None => job.spawn(notify),
+            result => RunningJob { progress: job.progress, result: Rc::new(RefCell::new(result)) },
+        }
     }
 }
 

@@ -1,18 +1,18 @@
 //! The dialog that grades a list of result codes for the open task.
 
 use crate::page::common::dom::generated_file::{Content, File};
-use crate::page::common::job::SLICE_MS;
+use crate::page::common::job::{Job, Progress, RunningJob};
 use crate::page::common::message::Msg;
 use crate::page::common::message::tools::GradesMsg;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::dialog_header;
 use crate::page::common::widgets::download;
 use crate::page::common::widgets::memoized_component::on_event;
-use crate::page::timeline::emit_deferred;
-use js_sys::Date;
 use raftglass_text::share::grading as text;
 use raftglass_text::{Language, language};
 use raftglass_view::share::grading::{Assignment, Table};
+use std::cell::RefCell;
+use std::rc::Rc;
 use wasm_bindgen::prelude::wasm_bindgen;
 use yew::{Callback, Event, Html, html};
 
@@ -32,6 +32,12 @@ extern "C" {
 }
 
 pub struct GradesDialog {
+    /// Shared with the job, because the dialog shows the columns and the progress while that runs.
+    grades: Rc<RefCell<Grades>>,
+    _job: Option<RunningJob<()>>,
+}
+
+struct Grades {
     table: Table,
     assignment: Assignment,
     /// The title of the task.
@@ -43,36 +49,54 @@ pub struct GradesDialog {
 impl GradesDialog {
     pub fn new(mut table: Table, assignment: Assignment, title: Option<String>) -> GradesDialog {
         table.find_code_columns(&assignment);
-        GradesDialog { table, assignment, title, offers_current_key: false }
+        let grades = Grades { table, assignment, title, offers_current_key: false };
+        GradesDialog { grades: Rc::new(RefCell::new(grades)), _job: None }
     }
 
-    /// Grades some rows, and schedules the rest.
-    pub fn grade_slice(&mut self, on: &Callback<Msg>) {
-        let deadline = Date::now() + SLICE_MS;
-        while self.table.grade_next(&self.assignment) {
-            self.offers_current_key |= self.table.tally().other_key > 0;
-            if Date::now() > deadline {
-                return emit_deferred(on, GradesMsg::Continue);
-            }
+    pub fn handle_message(&mut self, msg: &GradesMsg, on: &Callback<Msg>) {
+        match msg {
+            GradesMsg::Progressed => return,
+            GradesMsg::Save => return self.grades.borrow().save(on),
+            GradesMsg::Open(_) => {}
+            GradesMsg::ToggleColumn(column) => self.grades.borrow_mut().toggle_column(*column),
+            GradesMsg::ToggleCurrentKey => self.grades.borrow_mut().toggle_current_key(),
         }
+        let grades = self.grades.clone();
+        let job = Job::new(async move |progress: Progress| {
+            while grades.borrow_mut().grade_next() {
+                progress.pause(0, 1).await;
+            }
+        });
+        self._job = Some(job.start(on.reform(|()| GradesMsg::Progressed.into())));
     }
 
-    pub fn toggle_column(&mut self, column: usize, on: &Callback<Msg>) {
+    pub fn view(&self, on: &Callback<Msg>) -> Html {
+        self.grades.borrow().view(on)
+    }
+}
+
+impl Grades {
+    /// Grades one row. Returns `false` if none is left.
+    fn grade_next(&mut self) -> bool {
+        let has_graded = self.table.grade_next(&self.assignment);
+        self.offers_current_key |= self.table.tally().other_key > 0;
+        has_graded
+    }
+
+    fn toggle_column(&mut self, column: usize) {
         let mut columns = self.table.graded_columns().clone();
         if !columns.remove(&column) {
             columns.insert(column);
         }
         self.table.choose_columns(columns);
-        self.grade_slice(on);
     }
 
-    pub fn toggle_current_key(&mut self, on: &Callback<Msg>) {
+    fn toggle_current_key(&mut self) {
         self.assignment.use_current_key(!self.assignment.uses_current_key());
         self.table.discard_grades();
-        self.grade_slice(on);
     }
 
-    pub fn save(&self, on: &Callback<Msg>) {
+    fn save(&self, on: &Callback<Msg>) {
         let name = match &self.assignment {
             Assignment::Scripts(Some(name), ..) => format!("{name}-grades.csv"),
             _ => "grades.csv".to_owned(),
@@ -90,7 +114,7 @@ impl GradesDialog {
         TextDecoder::new(if language() == Language::Chinese { "gbk" } else { "windows-1252" }).decode(&bytes)
     }
 
-    pub fn view(&self, on: &Callback<Msg>) -> Html {
+    fn view(&self, on: &Callback<Msg>) -> Html {
         let ((done, total), tally) = (self.table.progress(), self.table.tally());
         let uses_current_key = self.assignment.uses_current_key();
         html! {

@@ -4,10 +4,11 @@ mod dialog;
 mod web_page;
 
 use crate::page::common::browser::task_runs::Browser;
-use crate::page::common::browser::{PageSession, RunSlot, yield_now};
+use crate::page::common::browser::{PageSession, RunSlot};
 use crate::page::common::dom::clipboard::{self, CopyResult};
 use crate::page::common::dom::generated_file::{Content, File};
 use crate::page::common::dom::url;
+use crate::page::common::job::{Job, Progress, RunningJob};
 use crate::page::common::message::take_once::TakeOnce;
 use crate::page::common::message::tools::ShareMsg;
 use crate::page::common::message::{Dialog, Msg, Selection};
@@ -66,7 +67,7 @@ pub struct Share {
 enum State {
     #[default]
     Idle,
-    Exporting(Box<Export>),
+    Exporting(RunningJob<Result<SharedRun, ReplayError>>),
     Ready(Box<Ready>),
 }
 
@@ -105,8 +106,8 @@ impl Drop for LinkInUrl {
     }
 }
 
-/// Number of events replayed before yielding to the browser: about ten milliseconds of work.
-const EVENTS_PER_SLICE: u64 = 10_000;
+/// Number of events replayed between two looks at the clock: about ten milliseconds of work.
+const EVENTS_PER_PAUSE: u64 = 10_000;
 
 impl Share {
     pub fn new(run: &RunState) -> Share {
@@ -140,7 +141,11 @@ impl Share {
         self.task_link = task_link.map(|link| format!("{}{link}", url::page_url()).into());
         (self.script, self.task, self.shares_attempt) = (script, task, false);
         match start_export(run, branches) {
-            Some(Ok(export)) => self.advance_export(export, run.on),
+            Some(Ok(export)) => {
+                let job = Job::new(|progress| replay(export, progress));
+                self.state = State::Exporting(job.start(run.on.reform(|()| ShareMsg::Progressed.into())));
+                self.finish_export(run.on);
+            }
             Some(Err(error)) => run.notice(error.to_string()),
             None => {}
         }
@@ -150,19 +155,12 @@ impl Share {
         self.task_link.as_ref().filter(|_| !self.shares_attempt).unwrap_or(&ready.link)
     }
 
-    /// Runs one slice of the export, then schedules the next or builds the link and the file.
-    fn advance_export(&mut self, mut export: Export, on: &Callback<Msg>) {
-        self.state = match export.advance(EVENTS_PER_SLICE) {
-            Ok(false) => {
-                let on = on.clone();
-                spawn_local(async move {
-                    yield_now().await;
-                    on.emit(ShareMsg::ContinueExport.into());
-                });
-                State::Exporting(Box::new(export))
-            }
-            Ok(true) => {
-                let run = export.into_run();
+    /// Builds the link and the file, if the export has ended.
+    fn finish_export(&mut self, on: &Callback<Msg>) {
+        let State::Exporting(job) = &self.state else { return };
+        let Some(exported) = job.take_result() else { return };
+        self.state = match exported {
+            Ok(run) => {
                 let link = format!("{}#{}", url::page_url(), to_fragment_with(&run, self.script.as_ref()));
                 let file = with_script(to_file(&run), self.script.as_ref());
                 let too_large = run.has_too_many_actions() || run.is_too_large(&file);
@@ -191,12 +189,7 @@ impl Share {
 
     pub fn handle_message(&mut self, run: &mut RunState, msg: &ShareMsg) {
         match (msg, &self.state) {
-            // A dialog that was opened twice receives surplus messages of this kind.
-            (ShareMsg::ContinueExport, State::Exporting(_)) => {
-                if let State::Exporting(export) = std::mem::take(&mut self.state) {
-                    self.advance_export(*export, run.on);
-                }
-            }
+            (ShareMsg::Progressed, _) => self.finish_export(run.on),
             (ShareMsg::Copy, State::Ready(ready)) => {
                 let on = run.on.clone();
                 clipboard::copy(self.link(ready), &self.field, move |result| {
@@ -231,7 +224,7 @@ impl Share {
                     None => self._link_in_url = None,
                 }
             }
-            (ShareMsg::ContinueExport | ShareMsg::Copy | ShareMsg::Save | ShareMsg::SavePage, _) => {}
+            (ShareMsg::Copy | ShareMsg::Save | ShareMsg::SavePage, _) => {}
         }
     }
 
@@ -256,7 +249,7 @@ impl Share {
     pub fn view(&self, on: &Callback<Msg>) -> Html {
         match &self.state {
             State::Idle => Html::default(),
-            State::Exporting(export) => dialog::progress_view(export.progress(), on),
+            State::Exporting(job) => dialog::progress_view(job.view(text::GATHERING), on),
             State::Ready(ready) => dialog::ready(self, ready, on),
         }
     }
@@ -266,6 +259,14 @@ fn start_export(run: &RunState, branches: &[(&str, &World)]) -> Option<Result<Ex
     let shown = run.session.is_past().then(|| Place::of(run.session.world()));
     let (active, others) = branches.split_first()?;
     Some(Export::new(*active, others.iter().copied(), shown, current_view(run)))
+}
+
+async fn replay(mut export: Export, progress: Progress) -> Result<SharedRun, ReplayError> {
+    while !export.advance(EVENTS_PER_PAUSE)? {
+        let (done, total) = export.progress();
+        progress.pause(done as usize, total as usize).await;
+    }
+    Ok(export.into_run())
 }
 
 /// Returns the URL fragment of a link to `branches`, computed without yielding, or `None` if they cannot be

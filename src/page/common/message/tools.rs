@@ -64,8 +64,8 @@ pub enum GradesMsg {
     ToggleColumn(usize),
     /// Switches whether codes of another key are graded with the current one, and grades again.
     ToggleCurrentKey,
-    /// Grades the next rows.
-    Continue,
+    /// More rows have been graded, or all of them.
+    Progressed,
     Save,
 }
 
@@ -103,8 +103,8 @@ pub enum PresenterMsg {
 
 #[derive(Debug)]
 pub enum ShareMsg {
-    /// Continues exporting the run for one time slice.
-    ContinueExport,
+    /// More of the run has been exported, or all of it.
+    Progressed,
     Copy,
     Copied(CopyResult),
     /// Switches between the link to the open task and that to the user's own run of it.

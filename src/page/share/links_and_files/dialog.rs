@@ -14,12 +14,11 @@ use web_sys::HtmlInputElement;
 use yew::{Callback, FocusEvent, Html, TargetCast as _, html};
 
 /// Renders the share dialog with a progress bar, while the run is being exported.
-pub fn progress_view((done, total): (u64, u64), on: &Callback<Msg>) -> Html {
+pub fn progress_view(progress_bar: Html, on: &Callback<Msg>) -> Html {
     html! {
         <div class="share">
             { dialog_header(text::SHARE_TITLE, on) }
-            <p role="status">{ text::GATHERING }</p>
-            <progress max={total.to_string()} value={done.to_string()} aria-label={text::GATHERING}></progress>
+            { progress_bar }
         </div>
     }
 }
