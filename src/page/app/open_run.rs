@@ -236,30 +236,18 @@ impl OpenRun {
         act: impl FnOnce(&mut PanelContext, &mut dyn FnMut(&mut PanelContext, RunEvent) -> Response) -> T,
     ) -> T {
         let task = self.task_kind();
-        let OpenRun {
-            session,
-            playback,
-            selection,
-            layout,
-            panels_open,
-            forbidden,
-            timeline,
-            safety,
-            tools,
-            on,
-            ..
-        } = self;
         let mut run = RunState {
-            session,
-            playback,
-            selection,
-            layout,
-            panels_open,
-            forbidden,
+            session: &mut self.session,
+            playback: &mut self.playback,
+            selection: &mut self.selection,
+            layout: &mut self.layout,
+            panels_open: &mut self.panels_open,
+            forbidden: &mut self.forbidden,
             task,
             jumped: false,
-            on,
+            on: &self.on,
         };
+        let (timeline, safety, tools) = (&mut self.timeline, &mut self.safety, &mut self.tools);
         let result = act(&mut PanelContext { run: &mut run, timeline, safety }, &mut |context, event| {
             tools.as_mut().map_or(Response::Proceed, |tools| tools.handle(context, event))
         });
