@@ -5,7 +5,7 @@ use super::button::Button;
 use super::condition::Condition;
 use super::keyword::{Keyword, LineWord, Verb};
 use super::line_error::{Expected, LineError};
-use super::quote;
+use super::quote::quoted;
 use super::reader::{Reader, Word, is_fence};
 use super::record_format::ScriptError;
 use super::setup::{parse_settings, print_settings};
@@ -238,6 +238,10 @@ impl Line {
                 Line::Step { place: Some(read_place(reader)?), step: Step::read(reader)? }
             }
             text => match Keyword::of(text) {
+                Some(Keyword::Setup(_)) => {
+                    reader.word();
+                    Line::Setup(Header::read(reader)?)
+                }
                 Some(Keyword::Line(keyword)) => Line::read_keyword_line(keyword, reader)?,
                 Some(Keyword::Step(_) | Keyword::Action(_)) => {
                     Line::Step { place: None, step: Step::read(reader)? }
@@ -252,7 +256,6 @@ impl Line {
     fn read_keyword_line(keyword: LineWord, reader: &mut Reader<'_>) -> Result<Line, LineError> {
         reader.word();
         Ok(match keyword {
-            LineWord::Setup => Line::Setup(Header::read(reader)?),
             LineWord::Answer => {
                 let (text, when) = read_text_and_condition(reader)?;
                 Line::Guess { text, when }
@@ -424,12 +427,6 @@ impl fmt::Display for Line {
             }
         }
     }
-}
-
-fn quoted(text: &str) -> String {
-    let mut quoted = String::new();
-    quote::write(text, &mut quoted);
-    quoted
 }
 
 fn write_prefixed(f: &mut fmt::Formatter<'_>, marker: &str, text: &str) -> fmt::Result {
