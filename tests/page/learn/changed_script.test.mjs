@@ -47,9 +47,9 @@ test("a saved run of another script is reopened under this script's URL", async 
   assert.deepEqual([(await cluster.drawn()).servers.length, (await storedRuns(page)).length], [3, 2]);
 });
 
-test("the notes of a script can be watched again after a reload", async (t) => {
+test("the notes of a script in the simulator can be watched again after a reload", async (t) => {
   const script = "raftglass servers=3\n> The first note.\nelect S1\n> The second note.\nwait 50ms";
-  const { page } = await openCluster(t, { query: `?speed=10&script=${encodeURIComponent(script)}` });
+  const { page } = await openCluster(t, { query: `?speed=10&panels=logs&script=${encodeURIComponent(script)}` });
   await shows(page, "The first note.");
   await reload(page);
   await press(page, "Watch from the beginning");

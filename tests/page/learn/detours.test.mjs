@@ -63,7 +63,7 @@ test("a half-played figure continues or starts again after a reload", async (t) 
   }
 });
 
-test("a linked script with a task has its title, resumes, and recovers at its end", async (t) => {
+test("a linked script with a task has its title, resumes, and recovers when it plays on", async (t) => {
   const body = readFileSync(new URL("../../../crates/view/tests/reader/scripts/prompt.raft", import.meta.url), "utf8");
   const respondInstead = (file) => file === "prompt.raft" && { headers: { "content-type": "text/plain" }, body };
   const { page, cluster } = await openCluster(t, { query: "?script-url=prompt.raft&speed=1", respondInstead });
@@ -74,7 +74,9 @@ test("a linked script with a task has its title, resumes, and recovers at its en
   await shows(page, "Step two");
   await press(page, "Next");
   await shows(page, "Step three");
-  assert.equal(cluster.server(await cluster.view(), "S3").role, "follower");
+  assert.equal(cluster.server(await cluster.view(), "S3").role, "stopped");
+  await cluster.play();
+  await cluster.until((view) => cluster.server(view, "S3").role === "follower", "S3 to restart");
 });
 
 test("the host's actions start no detour, and the script continues with them", async (t) => {
