@@ -30,7 +30,6 @@ test("a link, a reload and a saved page read microseconds", async (t) => {
   const { page } = await openCluster(t, { query: `?speed=10&script=${encodeURIComponent(LESSON)}` });
   await reachesNote(page);
   await page.reload();
-  await page.getByRole("button", { name: "Watch from the beginning" }).click();
   await reachesNote(page);
 
   const other = await openCluster(t, { query: "?speed=10&seed=5" });
@@ -39,8 +38,8 @@ test("a link, a reload and a saved page read microseconds", async (t) => {
   await reachesNote(other.page);
 });
 
-test("a figure reads microseconds, but the calls of its host need units", async (t) => {
-  const { page, frameOf } = await openHost(t, { body: `<raft-glass id="one" speed="10" loading="eager" script="${LESSON}"></raft-glass>` });
+test("the calls of a figure's host need units", async (t) => {
+  const { page, frameOf } = await openHost(t, { body: `<raft-glass id="one" speed="10" loading="eager" script="${LESSON.replace("2000", "2000us")}"></raft-glass>` });
   await reachesNote(await frameOf("#one"));
   const messages = await advanceDuring(page, page.locator("#one").evaluate(async (glass) => {
     const message = (promise) => promise.then(() => "done", (error) => error.message);

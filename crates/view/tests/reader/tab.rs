@@ -351,9 +351,12 @@ impl Tab {
 
     /// Applies an action of the reader. Returns `false` if the lesson has handled it, or the cluster has refused it.
     pub fn act(&mut self, action: Action) -> bool {
+        let active = self.travel.as_ref().map(Travel::active);
         let is_handled = self.call(|learning, run| learning.intercept(run, std::slice::from_ref(&action)));
         // Starting a branch refreshes the page before the action applies.
-        self.call(|learning, run| learning.refresh(run));
+        if self.travel.as_ref().map(Travel::active) != active {
+            self.call(|learning, run| learning.refresh(run));
+        }
         let is_applied = !is_handled && self.travel.as_mut().unwrap().act(&mut self.session, action).is_ok();
         self.refresh();
         is_applied
