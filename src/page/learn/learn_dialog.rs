@@ -56,7 +56,7 @@ impl LearnDialog {
                     self.open_step(run, *first, false);
                 }
             }
-            LearnMsg::ContinueCourse => match next_task::stored_status().next() {
+            LearnMsg::ContinueCourse => match progress_storage::status().next() {
                 Some(step) => self.open_step(run, step, true),
                 // Another tab has finished the course.
                 None => on.emit(Msg::Dialog(Some(Dialog::Learn))),
@@ -70,8 +70,11 @@ impl LearnDialog {
             }
             LearnMsg::OpenLesson(lesson, step) => {
                 self.loading = Some(Step::Lesson(lesson));
-                let saved_mark =
-                    progress_storage::progress().left_at(lesson).filter(|mark| mark.step == step).cloned();
+                let saved_mark = progress_storage::status()
+                    .progress
+                    .left_at(lesson)
+                    .filter(|mark| mark.step == step)
+                    .cloned();
                 let mark = saved_mark.unwrap_or_else(|| Bookmark::at(lesson, step));
                 on.emit(script_loading::open_lesson(mark, previous_run).into());
             }
@@ -103,7 +106,7 @@ impl LearnDialog {
     /// Opens a task of the course. With `resume`, the learner has chosen to continue there: it becomes the position
     /// unless it is finished, a started lesson opens at its place, and a task that is already open stays as it is.
     fn open_step(&mut self, run: &RunState, step: Step, resume: bool) {
-        let status = next_task::stored_status();
+        let status = progress_storage::status();
         if resume && !status.is_finished(step) {
             next_task::move_to(step);
             let open_task = run.session.run().and_then(|run| Browser.open_task(run));
@@ -133,7 +136,7 @@ impl LearnDialog {
         self.loading = None;
         if is_open {
             self.link_problem = progress_link::import().or(self.link_problem);
-            self.status = next_task::stored_status();
+            self.status = progress_storage::status();
         } else {
             (self.answer, self.link_problem) = (None, None);
             self.printable_exam.cancel();

@@ -8,7 +8,7 @@ use raftglass_practice::{Answer, Question, QuestionFilter};
 use raftglass_text::learn::challenges::ChallengeCard;
 use raftglass_text::learn::course as text;
 use raftglass_text::learn::lessons::{self, Lesson};
-use raftglass_view::learn::course::{CourseStatus, Step};
+use raftglass_view::learn::course::Step;
 use raftglass_view::learn::progress::Progress;
 use raftglass_view::learn::score::Score;
 
@@ -44,7 +44,7 @@ pub fn next_button(finished: FinishedTask) -> Option<Button> {
     match finished {
         _ if !shows_links() => None,
         FinishedTask::Introduction => Some(Button::new(text::START, LearnMsg::StartCourse.into()).primary()),
-        _ => stored_status().after(finished.step()).map(step_button),
+        _ => progress_storage::status().after(finished.step()).map(step_button),
     }
 }
 
@@ -60,7 +60,7 @@ pub fn record_finished(finished: FinishedTask) {
 
 /// Makes `step`, in which the learner has done something, the position in the course, unless it is finished.
 pub fn record_work(step: Step) {
-    if !stored_status().is_finished(step) {
+    if !progress_storage::status().is_finished(step) {
         move_to(step);
     }
 }
@@ -68,15 +68,7 @@ pub fn record_work(step: Step) {
 /// Stores the answer to an exam question of a series with this `filter`.
 pub fn record_answer(question: &Question, answer: &Answer, filter: QuestionFilter) {
     Step::of_questions(filter).into_iter().for_each(record_work);
-    update_status(|status| status.answer(question, answer));
-}
-
-/// Changes the learner's stored status in the course.
-pub fn update_status(change: impl FnOnce(&mut CourseStatus)) {
-    let mut status = stored_status();
-    change(&mut status);
-    progress_storage::save_learner(&status.learner);
-    progress_storage::update_progress(|progress| *progress = status.progress);
+    progress_storage::update_status(|status| status.learner.answer(question, answer));
 }
 
 /// Stores that a series of questions is finished, and its score if they are a chapter's.
@@ -94,14 +86,9 @@ pub fn move_to(step: Step) {
     progress_storage::update_progress(|progress| progress.move_to(step));
 }
 
-/// Loads the learner's status in the course.
-pub fn stored_status() -> CourseStatus {
-    CourseStatus { progress: progress_storage::progress(), learner: progress_storage::learner() }
-}
-
 /// Returns whether the learner has begun the course, and not finished it.
 pub fn is_partway() -> bool {
-    let status = stored_status();
+    let status = progress_storage::status();
     status.progress != Progress::default() && status.next().is_some()
 }
 

@@ -95,7 +95,7 @@ fn recover_if_abandoned(id: &RunId, run: &RunState) {
     let (id, record, on) = (id.clone(), world.record().clone(), run.on.clone());
     let mut found = is_exam_question(world);
     spawn_local(async move {
-        for mark in progress_storage::progress().read_so_far() {
+        for mark in progress_storage::status().progress.read_so_far() {
             let produced_record = |script: Script| script.resembles_start_of(mark.step, &record);
             found =
                 found || script_loading::fetch_script(&mark.lesson.path()).await.is_ok_and(produced_record);

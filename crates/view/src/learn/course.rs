@@ -23,7 +23,7 @@ pub struct Chapter {
     lessons: &'static [&'static str],
     /// The only kind of question that the chapter's [`Quiz`] had in releases 0.3.0 and 0.4.0, or `None` if it
     /// has no quiz. Stored progress names the quiz after it.
-    questions: Option<QuestionKind>,
+    pub(super) questions: Option<QuestionKind>,
     challenges: &'static [&'static str],
     optional_lessons: &'static [&'static str],
     /// The first one was a numbered step in releases 0.3.0 and 0.4.0.

@@ -176,7 +176,7 @@ const MAX_ATTEMPTS: usize = 30;
 /// the previous question.
 pub fn generation(filter: QuestionFilter, last: Option<QuestionKind>) -> Job<Question> {
     let mut random = Generator::new(browser::random::seed().unwrap_or_default(), b"practice page", 0);
-    let next = progress_storage::learner().next(filter, last, &mut random);
+    let next = progress_storage::status().learner.next(filter, last, &mut random);
     let job = Job::new(async move |progress: Progress| {
         let mut builder = practice::QuestionGenerator::new(random_name(next, filter, &mut random));
         let mut attempts = 0;

@@ -1,8 +1,9 @@
 //! A learner's status in the course: the finished steps, those to repeat, the next one, and the time left.
 
-use super::{CHAPTERS, Chapter, Step, steps};
+use super::{Chapter, Step, steps};
 use crate::learn::progress::{LabPart, Progress, StepScore};
-use raftglass_practice::{Answer, Learner, Question, Quiz};
+use raftglass_practice::Learner;
+use std::fmt;
 
 /// A learner's stored progress, interpreted as a status in the course.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -11,16 +12,26 @@ pub struct CourseStatus {
     pub learner: Learner,
 }
 
+impl fmt::Display for CourseStatus {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}{}", self.progress, self.learner)
+    }
+}
+
 impl CourseStatus {
-    /// Returns whether a task is finished. A chapter's quiz is finished once it has a score.
+    /// Parses the space-separated words of `Display`. Unknown words are skipped.
+    #[must_use]
+    pub fn read(words: &str) -> CourseStatus {
+        CourseStatus { progress: Progress::read(words), learner: Learner::read(words) }
+    }
+
+    /// Returns whether a task is finished.
     #[must_use]
     pub fn is_finished(&self, step: Step) -> bool {
         match step {
             Step::Lesson(lesson) => self.progress.is_done(lesson),
             Step::Challenge(card) => self.progress.solved_with(card).is_some(),
-            Step::Questions(chapter) => {
-                self.progress.score(step).is_some() || self.was_quiz_finished(chapter)
-            }
+            Step::Questions(_) => self.progress.is_quiz_finished(step),
             Step::Rules => self.progress.has_written_rules(),
             Step::WriteRaft => self.progress.finished_parts() == LabPart::ALL.len(),
         }
@@ -33,36 +44,10 @@ impl CourseStatus {
         is_complete(chapter.steps()) || is_complete(chapter.released_steps())
     }
 
-    /// Returns whether a chapter's quiz is finished by the rule of releases 0.3.0 and 0.4.0: three answers of one
-    /// kind, in the course or under *Practice*.
-    fn was_quiz_finished(&self, chapter: &'static Chapter) -> bool {
-        let skill = chapter.questions.and_then(|kind| self.learner.skill(kind));
-        skill.is_some_and(|skill| skill.last.len() >= Quiz::LENGTH)
-            && !self.progress.is_kept_open(Step::Questions(chapter))
-    }
-
-    /// Records the answer to an exam question. It finishes no quiz, whatever its kind.
-    pub fn answer(&mut self, question: &Question, answer: &Answer) {
-        let before = self.clone();
-        self.learner.answer(question, answer);
-        self.keep_quizzes_open(&[&before]);
-    }
-
-    /// Merges in the status from another browser. A quiz is finished if it is in either.
+    /// Merges in the status from another browser.
     pub fn merge(&mut self, other: &CourseStatus) {
-        let before = self.clone();
         self.progress.merge(&other.progress);
         self.learner.merge(&other.learner);
-        self.keep_quizzes_open(&[&before, other]);
-    }
-
-    /// Marks the quizzes that are finished in none of `sources`, but would now count as finished by their answers.
-    fn keep_quizzes_open(&mut self, sources: &[&CourseStatus]) {
-        for step in CHAPTERS.iter().map(Step::Questions) {
-            self.progress.keep_open(step, false);
-            let is_open = self.is_finished(step) && !sources.iter().any(|source| source.is_finished(step));
-            self.progress.keep_open(step, is_open);
-        }
     }
 
     /// Returns the steps with mostly wrong answers, if the chapter needs another look: its core lessons and

@@ -6,8 +6,9 @@ use raftglass_text::learn::challenges::CHALLENGES;
 use raftglass_text::learn::lessons::LESSONS;
 use raftglass_text::learn::practice_ui;
 
+/// Returns the status for the words of a release up to 0.10.0.
 fn status(stored: &str) -> CourseStatus {
-    CourseStatus { progress: Progress::read(stored), learner: Learner::read(stored) }
+    ProgressLink::read(&format!("learned={}", stored.replace(' ', "."))).expect("a link").status
 }
 
 fn next(status: &CourseStatus) -> String {
@@ -82,14 +83,14 @@ fn a_challenge_outside_the_current_chapter_does_not_move_the_position() {
 
 #[test]
 fn a_second_attempt_takes_the_place_only_with_a_new_answer() {
-    let mut progress = Progress::read("at-figure-8 figure-8@5-1-0-0");
+    let mut progress = Progress::read("at-figure-8 place-figure-8@5-1-0-0");
     let mark = |text| Bookmark::read(text).expect("a bookmark");
     progress.work_on_lesson(mark("figure-8@2-0-0-0"));
     progress.open_lesson(mark("figure-8@4-2-0-0"));
     progress.work_on_lesson(mark("figure-8@4-2-0-0"));
-    assert_eq!(progress.places_text(), "place-figure-8@5-1-0-0");
+    assert_eq!(progress.left_at(lesson("figure-8")), Some(&mark("figure-8@5-1-0-0")));
     progress.answer_in_lesson(mark("figure-8@4-2-0-0"));
-    assert_eq!(progress.places_text(), "place-figure-8@4-2-0-0");
+    assert_eq!(progress.left_at(lesson("figure-8")), Some(&mark("figure-8@4-2-0-0")));
 }
 
 #[test]
@@ -156,13 +157,14 @@ fn a_complete_course_has_no_next_step() {
 fn position_rules_and_questions_travel_in_the_link() {
     let mut here = status("first-election timing~1~101");
     here.progress.finish_rules();
-    let fragment = link_fragment(&here.progress, &here.learner);
-    // Earlier releases skip unknown words, but report a truncated link if the last word is unknown.
-    assert_eq!(fragment, "learned=at-rules.wrote-rules.first-election.timing~1~101");
+    let fragment = link_fragment(&here);
+    assert_eq!(
+        fragment,
+        "learned=v1.at-rules.first-election.finished-questions-timing.wrote-rules.timing~1~101.end"
+    );
     let link = ProgressLink::read(&fragment).expect("a link");
     let mut there = status("at-split-vote");
-    there.progress.merge(&link.progress);
-    there.learner.merge(&link.learner);
+    there.merge(&link.status);
     assert_eq!((there, link.is_cut), (here, false));
 }
 
@@ -212,12 +214,13 @@ fn new_answers_finish_no_quiz_and_released_ones_still_do() {
     let quiz = Step::Questions(&CHAPTERS[0]);
     let answered = |stored: &str| {
         let mut before = status(stored);
-        before.answer(&question, &question.right());
-        before.answer(&question, &question.right());
-        status(&format!("{} {}", before.progress, before.learner))
+        before.learner.answer(&question, &question.right());
+        before.learner.answer(&question, &question.right());
+        CourseStatus::read(&before.to_string())
     };
     let (mut open, released) = (answered("timing~1~00"), answered("timing~1~000"));
     assert_eq!((open.is_finished(quiz), released.is_finished(quiz)), (false, true));
+    assert!(!status("open-questions-timing timing~1~000").is_finished(quiz));
     let scored = answered("score-questions-timing-1-3 timing~1~001");
     assert_eq!(
         (scored.is_finished(quiz), scored.progress.to_string().as_str()),
@@ -269,14 +272,12 @@ fn quizzes_mix_kinds_and_ask_only_what_is_taught() {
 fn scores_travel_in_links_and_merge() {
     let remote =
         status("figure-8 figure-8-e score-figure-8-2-2 score-figure-8-e-0-2 score-questions-story-1-3");
-    let fragment = link_fragment(&remote.progress, &remote.learner);
-    // Earlier releases skip unknown words, but report a link that ends with one as truncated.
-    assert!(fragment.ends_with(".figure-8.figure-8-e"), "{fragment}");
+    let fragment = link_fragment(&remote);
     let mut local = Progress::read("score-figure-8-0-2 score-figure-8-e-1-2");
-    local.merge(&ProgressLink::read(&fragment).expect("a link").progress);
+    local.merge(&ProgressLink::read(&fragment).expect("a link").status.progress);
     assert_eq!(
         local.to_string(),
-        "score-figure-8-2-2 score-figure-8-e-1-2 score-questions-story-1-3 figure-8 figure-8-e"
+        "figure-8 figure-8-e score-figure-8-2-2 score-figure-8-e-1-2 score-questions-story-1-3 "
     );
 }
 

@@ -1,15 +1,14 @@
 //! Seeded properties of storing progress, and of merging it through a link.
 
-use super::{Progress, ProgressLink, link_fragment};
+use super::{ProgressLink, link_fragment};
 use crate::learn::course::{CHAPTERS, CourseStatus, Step, steps};
 use crate::learn::lesson_bookmark::Bookmark;
-use raftglass_practice::{Learner, Level, Name, Question, QuestionKind, Seed};
+use raftglass_practice::{Level, Name, Question, QuestionKind, Seed};
 use raftglass_sim::Generator;
 use raftglass_text::learn::challenges::CHALLENGES;
 use raftglass_text::learn::lessons::{LESSONS, Lesson};
 
 const SEEDS: u64 = 300;
-/// The kinds of two chapters' quizzes, whose answers can finish them by the rule of earlier releases.
 const KINDS: [QuestionKind; 2] = [QuestionKind::Timing, QuestionKind::Elected];
 
 struct Student {
@@ -43,7 +42,7 @@ impl Student {
                 _ => {
                     let (kind, is_right) = (self.below(2), self.below(2) == 0);
                     let question = &self.questions[kind];
-                    status.answer(
+                    status.learner.answer(
                         question,
                         &if is_right { question.right() } else { question.mistakes[0].1.clone() },
                     );
@@ -68,19 +67,15 @@ fn for_each_pair(mut check: impl FnMut(&mut Student, CourseStatus, CourseStatus)
 }
 
 fn stored(status: &CourseStatus) -> CourseStatus {
-    let CourseStatus { progress, learner } = status;
-    CourseStatus {
-        progress: Progress::read(&format!("{progress} {}", progress.protected_text())),
-        learner: Learner::read(&format!("{learner} {}", learner.totals_text())),
-    }
+    CourseStatus::read(&status.to_string())
 }
 
 /// Returns what `local` stores after it has opened the link of `remote`.
 fn merged(local: &CourseStatus, remote: &CourseStatus) -> CourseStatus {
-    let link = ProgressLink::read(&link_fragment(&remote.progress, &remote.learner)).expect("a link");
+    let link = ProgressLink::read(&link_fragment(remote)).expect("a link");
     assert!(!link.is_cut);
     let mut merged = local.clone();
-    merged.merge(&CourseStatus { progress: link.progress, learner: link.learner });
+    merged.merge(&link.status);
     stored(&merged)
 }
 
@@ -124,6 +119,10 @@ fn merging_keeps_the_best_of_both_sides() {
                 sides.iter().filter_map(|side| side.progress.solved_with(card)).min()
             );
         }
+        for kind in KINDS {
+            let level = |status: &CourseStatus| status.learner.skill(kind).map(|skill| skill.level.number());
+            assert_eq!(level(&both), level(&local).max(level(&remote)));
+        }
         let position = |status: &CourseStatus| status.progress.position().and_then(Step::index);
         assert_eq!(position(&both), position(&local).max(position(&remote)));
     });
@@ -133,21 +132,19 @@ fn merging_keeps_the_best_of_both_sides() {
 fn results_of_the_other_browser_come_back() {
     for_each_pair(|student, laptop, _| {
         let phone = merged(&CourseStatus::default(), &laptop);
-        assert_eq!(
-            (phone.next(), phone.progress.places_text()),
-            (laptop.next(), laptop.progress.places_text())
-        );
+        assert_eq!(phone, laptop);
         let phone = student.work(phone);
         let laptop = merged(&laptop, &phone);
         for kind in KINDS {
-            assert_eq!(laptop.learner.skill(kind), phone.learner.skill(kind));
+            let answers = |status: &CourseStatus| status.learner.skill(kind).map(|skill| skill.last.clone());
+            assert_eq!(answers(&laptop), answers(&phone));
         }
     });
 }
 
 #[test]
 fn ties_keep_the_local_side() {
-    let status = |text: &str| CourseStatus { progress: Progress::read(text), ..CourseStatus::default() };
-    let local = status("at-timing timing@3-1-0 place-no-op@2-0-0");
-    assert_eq!(merged(&local, &status("at-timing place-timing@3-2-0 no-op@2-0-0")), local);
+    let local = CourseStatus::read("at-timing place-timing@3-1-0 place-no-op@2-0-0 latest-timing");
+    let remote = CourseStatus::read("at-timing place-timing@3-2-0 place-no-op@2-0-0 latest-no-op");
+    assert_eq!(merged(&local, &remote), local);
 }

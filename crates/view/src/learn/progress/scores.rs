@@ -4,9 +4,6 @@ use crate::learn::course::Step;
 use raftglass_text::learn::lessons::Lesson;
 use std::fmt;
 
-/// The prefix of the stored word for a score.
-pub(super) const PREFIX: &str = "score-";
-
 /// The result of answering a step's questions.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct StepScore {
@@ -29,7 +26,7 @@ impl StepScore {
 pub(super) struct Scores(Vec<(Step, StepScore)>);
 
 impl Scores {
-    /// Records the score in a stored word without its [`PREFIX`]. An invalid word is skipped.
+    /// Records the score in a stored word without its `score-`. An invalid word is skipped.
     pub fn read(&mut self, word: &str) {
         let mut parts = word.rsplitn(3, '-');
         let mut number = || parts.next()?.parse::<u8>().ok().map(usize::from);
@@ -61,11 +58,10 @@ impl Scores {
 }
 
 impl fmt::Display for Scores {
-    /// Formats each score as a word such as `score-split-vote-1-2`, followed by a space. The words have no
-    /// `@`, `*` or `~`, so earlier releases skip them.
+    /// Formats each score as a word such as `score-split-vote-1-2`, followed by a space.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.iter().try_for_each(|(step, StepScore { right, of })| {
-            write!(f, "{PREFIX}{}-{right}-{of} ", step.name())
-        })
+        self.0
+            .iter()
+            .try_for_each(|(step, StepScore { right, of })| write!(f, "score-{}-{right}-{of} ", step.name()))
     }
 }
