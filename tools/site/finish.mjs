@@ -51,6 +51,7 @@ async function emitAssets() {
   fs.rmSync(join(site, "embedding"), { recursive: true });
   await emit("write/my_raft.js", { loader: { ".js": "copy" } }, "src/cli/lab/skeleton/my_raft.js");
   await emit("write/zh/my_raft.js", { loader: { ".js": "copy" } }, "src/cli/lab/skeleton/my_raft.zh.js");
+  await emit("backup.js", bundled, "www/backup.js");
   await emit("write/editor.js", bundled, "www/write_raft/editor.js");
   await emit("write/quickjs.wasm", {}, "node_modules/@jitl/quickjs-wasmfile-release-sync/dist/emscripten-module.wasm");
   const define = { QUICKJS: JSON.stringify(`../${paths.get("write/quickjs.wasm")}`) };
@@ -71,7 +72,7 @@ async function emitProgram() {
     const { name, version, license } = JSON.parse(read(folder, "package.json"));
     return `${"-".repeat(80)}\n${name} ${version}: ${license}\n${"-".repeat(80)}\n\n${read(folder, "LICENSE").trim()}\n`;
   });
-  fs.appendFileSync(join(site, "LICENSES.txt"), `\nThe editor and the interpreter of "Write Raft" contain these packages:\n\n${texts.join("\n")}`);
+  fs.appendFileSync(join(site, "LICENSES.txt"), `\nThe editors and the interpreter of "Write Raft" contain these packages:\n\n${texts.join("\n")}`);
 }
 
 /** Writes the list from which www/single_file/pack.js packs the site. @param {string} index the text of index.html */

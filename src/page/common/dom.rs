@@ -8,6 +8,7 @@ pub mod generated_file;
 pub mod key_buffer;
 pub mod key_press;
 pub mod measure;
+pub mod module_script;
 pub mod query;
 pub mod single_file;
 pub mod site_file;

@@ -55,10 +55,16 @@ impl ScriptPanel {
             }
             ScriptMsg::EditRecord => {
                 let script = Script::of(run.session.world().record());
-                draft::replace(script.to_string());
+                draft::show(&script.to_string());
                 (self.active_tab, self.editing, self.line) = (ScriptTab::Script, true, None);
             }
             ScriptMsg::Edit => {
+                // The script may not come from the editor, such as one that *Rules* has found.
+                if let Some(PlayerView { lines, .. }) = &self.played
+                    && !Script::parse(&draft::text()).is_ok_and(|typed| typed.lines == **lines)
+                {
+                    draft::show(&Script { lines: lines.to_vec() }.to_string());
+                }
                 self.editing = true;
                 self.line = self.played.as_ref().map(|played| played.line + 1);
             }

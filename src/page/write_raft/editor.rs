@@ -1,10 +1,8 @@
 //! The code editor: a `<textarea>` that `write/editor.js` upgrades once it is loaded.
 
-use crate::page::common::dom::{fetch, site_file};
-use gloo_events::EventListener;
+use crate::page::common::dom::{fetch, module_script};
 use raftglass_text::{self as text, Language, write_raft};
 use std::cell::Cell;
-use web_sys::window;
 use yew::{Callback, Html, InputEvent, NodeRef, html};
 
 const SCRIPT: &str = "write/editor.js";
@@ -18,17 +16,8 @@ thread_local! {
 
 /// Loads the editor's script, once.
 pub fn load_script() {
-    let Some(document) = window().and_then(|window| window.document()) else { return };
-    if IS_SCRIPT_REQUESTED.replace(true) {
-        return;
-    }
-    let Ok(script) = document.create_element("script") else { return };
-    for (name, value) in [("type", "module"), ("src", &site_file::url(SCRIPT))] {
-        script.set_attribute(name, value).ok();
-    }
-    EventListener::once(&script, "error", |_| site_file::report_failure()).forget();
-    if let Ok(Some(head)) = document.query_selector("head") {
-        head.append_child(&script).ok();
+    if !IS_SCRIPT_REQUESTED.replace(true) {
+        _ = module_script::load(SCRIPT);
     }
 }
 

@@ -2,14 +2,15 @@
 
 use super::source_events::SourceMsg;
 use super::{editor, source_events};
-use crate::page::common::browser::{self, WebStorage};
+use crate::page::common::browser::{self, WebStorage, backup};
+use crate::page::common::dom::clock::unix_ms;
 use crate::page::common::dom::generated_file::{Content, File};
 use crate::page::common::widgets::download;
 use gloo_events::EventListener;
 use js_sys::Uint8Array;
 use raftglass_node::store::{Storage, StorageError};
 use raftglass_run::program::{
-    FileError, MAX_PROGRAM_BYTES, Program, Reason, SaveError, decode_file, is_large_deletion,
+    FileError, MAX_PROGRAM_BYTES, Program, Reason, SaveError, WRITE_RAFT, decode_file, is_large_deletion,
 };
 use raftglass_text::write_raft::workbench;
 use raftglass_text::{self as text, Label};
@@ -60,7 +61,9 @@ impl Source {
             Ok(storage) => (Box::new(storage), None),
             Err(error) => (Box::new(Unavailable(error.clone())), Some(SaveError::Storage(error))),
         };
-        let program = Program::open(storage, browser::random::seed().unwrap_or_default(), now());
+        let program = Program::open(&WRITE_RAFT, storage, browser::random::seed().unwrap_or_default(), unix_ms());
+        let on_backup = on.reform(SourceMsg::Backup);
+        backup::read(&WRITE_RAFT, move |backup| on_backup.emit(backup));
         let mut notice = None;
         if program.text().trim().is_empty() {
             fetch_starter(on, false);
@@ -94,13 +97,19 @@ impl Source {
             // The edit was read above.
             SourceMsg::Typed => {}
             SourceMsg::Stored(key, value) => {
-                self.program.on_storage_event(&key, value.as_deref(), now());
+                self.program.on_storage_event(&key, value.as_deref(), unix_ms());
                 self.report_followed_deletion(&before);
             }
             SourceMsg::Sync => {
-                self.program.sync(now());
+                self.program.sync(unix_ms());
                 self.report_followed_deletion(&before);
             }
+            SourceMsg::Backup(backup) => {
+                self.program.recover(&backup, unix_ms());
+                // A notice about the text that the crash had left is outdated.
+                self.notice.take_if(|_| *self.program.text() != before);
+            }
+            SourceMsg::Passed(part, text) => self.program.keep_passed(part as u8, &text, unix_ms()),
             SourceMsg::StartOver => fetch_starter(on, true),
             SourceMsg::Starter(Some(text), true) => {
                 self.replace(&text, Reason::StartOver, workbench::STARTED_OVER)
@@ -117,7 +126,7 @@ impl Source {
             }
             SourceMsg::Opened(None) => self.notice = Some(Notice::Problem(workbench::FILE_NOT_READ)),
             SourceMsg::Restore(text) => {
-                self.program.replace(&text, Reason::Restore, now());
+                self.program.replace(&text, Reason::Restore, unix_ms());
                 (self.notice, self.previewed) = (None, None);
             }
             SourceMsg::Download => self.download(),
@@ -129,6 +138,7 @@ impl Source {
         }
         if *self.program.text() != before {
             self.update_field();
+            backup::write(&WRITE_RAFT, &self.program);
         }
         self.notice
             .take_if(|notice| matches!(notice, Notice::Replaced(_, text) if text == self.program.text()));
@@ -149,7 +159,8 @@ impl Source {
     fn read_field(&mut self) {
         let Some(text) = self.field.cast::<HtmlTextAreaElement>().map(|field| field.value()) else { return };
         if text != self.field_text {
-            self.program.edit(&text, now());
+            self.program.edit(&text, unix_ms());
+            backup::write(&WRITE_RAFT, &self.program);
             self.field_text = text;
         }
     }
@@ -163,7 +174,7 @@ impl Source {
             Some(Notice::Replaced(_, first)) if !is_work || self.replacement == before => Some(first),
             _ => is_work.then_some(before),
         };
-        self.program.replace(text, reason, now());
+        self.program.replace(text, reason, unix_ms());
         self.replacement = self.program.text().clone();
         self.notice = offered.map(|offered| Notice::Replaced(sentence, offered));
     }
@@ -184,11 +195,6 @@ impl Source {
             self.notice = Some(Notice::MaybeNotDownloaded);
         }
     }
-}
-
-#[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
-fn now() -> u64 {
-    js_sys::Date::now() as u64
 }
 
 fn fetch_starter(on: &Callback<SourceMsg>, start_over: bool) {

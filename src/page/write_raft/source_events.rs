@@ -3,11 +3,12 @@
 use crate::page::common::browser::storage_change;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use js_sys::Reflect;
-use raftglass_run::program::{FileError, is_program_key};
+use raftglass_run::program::{FileError, WRITE_RAFT};
+use raftglass_view::learn::progress::LabPart;
 use std::sync::Arc;
 use wasm_bindgen::JsCast as _;
 use web_sys::{DragEvent, Event, HtmlElement, window};
-use yew::Callback;
+use yew::{AttrValue, Callback};
 
 #[derive(Clone)]
 pub enum SourceMsg {
@@ -17,6 +18,10 @@ pub enum SourceMsg {
     Stored(String, Option<String>),
     /// Reads the storage, whose events may have been missed.
     Sync,
+    /// The backup in IndexedDB has been read.
+    Backup(String),
+    /// This program has passed all tests of a part.
+    Passed(LabPart, AttrValue),
     StartOver,
     /// The starter program, or `None` if it could not be fetched. The flag is set for *Start over*.
     Starter(Option<String>, bool),
@@ -59,7 +64,7 @@ pub fn listen(root: &HtmlElement, on: &Callback<SourceMsg>) -> Vec<EventListener
 
 fn storage_message(event: &Event) -> Option<SourceMsg> {
     let event = storage_change(event)?;
-    match event.key().filter(|key| is_program_key(key)) {
+    match event.key().filter(|key| WRITE_RAFT.has_key(key)) {
         Some(key) => Some(SourceMsg::Stored(key, event.new_value())),
         // A removal may have freed space, or cleared the storage.
         None => event.new_value().is_none().then_some(SourceMsg::Sync),

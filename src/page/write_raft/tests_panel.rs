@@ -30,6 +30,8 @@ pub struct Props {
     pub on_mark: Callback<Option<Mark>>,
     /// Called when tests start, which the keyboard can do while the panel is hidden.
     pub on_run: Callback<()>,
+    /// Receives each program that has passed all tests of a part.
+    pub on_passed: Callback<(LabPart, AttrValue)>,
 }
 
 pub enum TestsMsg {
@@ -131,7 +133,7 @@ impl Component for TestsPanel {
             TestsMsg::Stop => {
                 self.cancel();
                 self.start_workers();
-                self.end_batch();
+                self.end_batch(ctx.props());
             }
             TestsMsg::Show(test) => {
                 self.finished = None;
@@ -143,7 +145,7 @@ impl Component for TestsPanel {
                 (Some(job), Report::Done(result, trace)) => self.add_result(ctx, job, result, trace),
                 (Some(_), Report::NotLoaded) => {
                     self.cancel();
-                    self.end_batch();
+                    self.end_batch(ctx.props());
                     self.error = Some(text::NOT_LOADED);
                     site_file::report_failure();
                 }
@@ -257,17 +259,18 @@ impl TestsPanel {
         if batch.pending.is_empty() {
             let shown = self.results.test_to_show(&batch.tests);
             self.show(shown);
-            self.end_batch();
+            self.end_batch(ctx.props());
         }
     }
 
     /// Ends the running batch, records the finished parts, and stores the results.
-    fn end_batch(&mut self) {
+    fn end_batch(&mut self, props: &Props) {
         let Some(batch) = self.batch.take() else { return };
         let program = fingerprint(&batch.first.program);
         for part in LabPart::ALL {
             if self.results.is_finished(part, program) {
                 progress_storage::update_progress(|progress| progress.finish(part));
+                props.on_passed.emit((part, batch.first.program.clone()));
                 if self.results.finish(part) {
                     self.finished = Some(part);
                 }

@@ -14,10 +14,11 @@ use crate::page::common::widgets::memoized_component::part;
 use gloo_events::EventListener;
 use raftglass_text::write_raft::{self, workbench as labels};
 use raftglass_text::{self as text, Label};
+use raftglass_view::learn::progress::LabPart;
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::{HtmlElement, window};
-use yew::{Callback, Component, Context, Html, InputEvent, NodeRef, html};
+use yew::{AttrValue, Callback, Component, Context, Html, InputEvent, NodeRef, html};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Tab {
@@ -57,6 +58,7 @@ pub struct Workbench {
     on_source: Callback<SourceMsg>,
     on_mark: Callback<Option<Mark>>,
     on_run: Callback<()>,
+    on_passed: Callback<(LabPart, AttrValue)>,
     /// The tab beside the editor; never `Tab::Program`.
     side: Tab,
     /// Whether a narrow window shows the editor instead of `side`.
@@ -88,6 +90,7 @@ impl Component for Workbench {
         Workbench {
             source,
             on_input,
+            on_passed: on_source.reform(|(part, program)| SourceMsg::Passed(part, program)),
             on_source,
             on_mark: ctx.link().callback(WorkbenchMsg::Mark),
             on_run: ctx.link().callback(|()| WorkbenchMsg::ShowTab(Tab::Tests)),
@@ -175,7 +178,8 @@ impl Component for Workbench {
                 { self.pane(Tab::Tests, html! {
                     <>
                         <h2 class="unseen">{ text::traces::TESTS }</h2>
-                        <TestsPanel {program} language={*language} on_mark={&self.on_mark} on_run={&self.on_run} />
+                        <TestsPanel {program} language={*language} on_mark={&self.on_mark} on_run={&self.on_run}
+                            on_passed={&self.on_passed} />
                     </>
                 }) }
                 { self.pane(Tab::Figure2, part(Reference::Figure2)) }

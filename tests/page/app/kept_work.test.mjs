@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { settled } from "../harness/activity.mjs";
 import { openNewRun } from "../harness/branches.mjs";
 import { Cluster, storage } from "../harness/cluster.mjs";
 import { dropFile } from "../harness/drop.mjs";
@@ -112,6 +113,7 @@ test("on a page with one run, opening a closed challenge again keeps the attempt
 
 async function openEditor(page) {
   await page.locator(".views").getByRole("button", { name: "Script", exact: true }).click();
+  await settled(page);
   return page.getByRole("textbox", { name: "Script" });
 }
 

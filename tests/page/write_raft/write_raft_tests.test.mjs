@@ -57,6 +57,10 @@ test("the main button leads through the elections, which then count in Learn and
   await soon(() => tests.player.locator("[data-server]").count(), 3);
   await tests.shows(/ReElection passed · before your last edit/);
 
+  await tests.editor.press("History");
+  await page.getByRole("button", { name: /First to pass “Elections”/ }).click();
+  assert.equal(await page.locator(".versions pre").textContent(), RAFT);
+
   await page.goto(`${url}&learn`);
   await page.getByRole("button", { name: /^Write Raft.*1 of 4 parts finished/ }).waitFor();
 });

@@ -1,37 +1,68 @@
 //! Stored versions of the program: their format, and how they are thinned out to their limits.
 //!
-//! A version's key is `raftglass/program/<tab>-<time>`. Its value is the line
+//! A version's key is `<prefix><tab>-<time>` or `<prefix>passed-<part>`. Its value is the line
 //! `<time> <reason> <base> <previous>` in hexadecimal, followed by the text.
 
+use super::Slot;
 use raftglass_node::store::{Storage, StorageError};
 use std::sync::Arc;
 use xxhash_rust::xxh64::xxh64;
 
-pub(super) const KEY_PREFIX: &str = "raftglass/program/";
-/// Maximum number of stored versions.
-pub const MAX_VERSIONS: usize = 40;
-/// Maximum total size of the stored versions: about an eighth of a browser's quota.
-const MAX_TOTAL_BYTES: usize = 600_000;
 /// Number of newest versions that are never thinned out.
 const PROTECTED_VERSIONS: usize = 3;
 /// The working time that a line of the program counts for when versions are compared.
 const LINE_WORTH_MS: u64 = 10 * 60_000;
 
-/// The reason why a version was kept. The numbers are stored.
+/// The stored number of [`Reason::Passed`] for the first part. The last one, 15, still has one hexadecimal digit.
+const FIRST_PASSED: u8 = 8;
+
+/// The reason why a version was kept.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Reason {
     /// The version is, or was, a tab's draft.
-    Editing = 0,
+    Editing,
     /// An edit was about to delete much of it.
-    Deletion = 1,
+    Deletion,
     /// The starter program was about to replace it.
-    StartOver = 2,
+    StartOver,
     /// A file was about to replace it.
-    OpenFile = 3,
+    OpenFile,
     /// Another version was about to replace it.
-    Restore = 4,
+    Restore,
     /// Another tab wrote it, or it was stored without a version, as release 0.2.0 writes it.
-    OtherTab = 5,
+    OtherTab,
+    /// An example or a run's script was about to replace it.
+    Example,
+    /// It was the first to pass the part of the tests with this index, and is never thinned out.
+    Passed(u8),
+}
+
+impl Reason {
+    /// The reasons without a part, each at its stored number.
+    const NUMBERED: [Reason; 7] = [
+        Reason::Editing,
+        Reason::Deletion,
+        Reason::StartOver,
+        Reason::OpenFile,
+        Reason::Restore,
+        Reason::OtherTab,
+        Reason::Example,
+    ];
+
+    fn from_number(number: u64) -> Reason {
+        match u8::try_from(number) {
+            Ok(number @ FIRST_PASSED..=0xf) => Reason::Passed(number - FIRST_PASSED),
+            Ok(number) => Reason::NUMBERED.get(usize::from(number)).copied().unwrap_or(Reason::Editing),
+            Err(_) => Reason::Editing,
+        }
+    }
+
+    fn number(self) -> usize {
+        match self {
+            Reason::Passed(part) => usize::from(FIRST_PASSED) + usize::from(part),
+            _ => Reason::NUMBERED.iter().position(|reason| *reason == self).unwrap_or(0),
+        }
+    }
 }
 
 /// A stored text of the program.
@@ -53,19 +84,12 @@ pub struct Version {
 
 impl Version {
     /// Parses a storage item. Returns `None` if it is not a version.
-    pub(super) fn parse(key: &str, value: &str) -> Option<Version> {
-        let (header, text) = value.split_once('\n').filter(|_| key.starts_with(KEY_PREFIX))?;
+    pub(super) fn parse(slot: &Slot, key: &str, value: &str) -> Option<Version> {
+        let (header, text) = value.split_once('\n').filter(|_| key.starts_with(slot.version_prefix))?;
         let mut fields = header.split(' ');
         let mut number = || u64::from_str_radix(fields.next()?, 16).ok();
         let time = number()?;
-        let reason = match number()? {
-            1 => Reason::Deletion,
-            2 => Reason::StartOver,
-            3 => Reason::OpenFile,
-            4 => Reason::Restore,
-            5 => Reason::OtherTab,
-            _ => Reason::Editing,
-        };
+        let reason = Reason::from_number(number()?);
         Some(Version {
             key: key.into(),
             time,
@@ -76,19 +100,23 @@ impl Version {
         })
     }
 
-    pub(super) fn is_of_tab(&self, tab: u64) -> bool {
-        self.key.starts_with(&format!("{KEY_PREFIX}{tab:x}-"))
+    pub(super) fn is_of_tab(&self, slot: &Slot, tab: u64) -> bool {
+        self.key.starts_with(&format!("{}{tab:x}-", slot.version_prefix))
+    }
+
+    pub(super) fn has_passed(&self) -> bool {
+        matches!(self.reason, Reason::Passed(_))
     }
 
     /// Formats the stored value. The header has a fixed length, so a full storage accepts a new reason.
     fn value(&self) -> Arc<str> {
         let Version { time, reason, base, previous, text, .. } = self;
-        format!("{time:012x} {:x} {base:016x} {previous:016x}\n{text}", *reason as u64).into()
+        format!("{time:012x} {:x} {base:016x} {previous:016x}\n{text}", reason.number()).into()
     }
 }
 
-pub(super) fn key(tab: u64, time: u64) -> Arc<str> {
-    format!("{KEY_PREFIX}{tab:x}-{time:x}").into()
+pub(super) fn key(slot: &Slot, tab: u64, time: u64) -> Arc<str> {
+    format!("{}{tab:x}-{time:x}", slot.version_prefix).into()
 }
 
 pub(super) fn hash(text: &str) -> u64 {
@@ -96,10 +124,10 @@ pub(super) fn hash(text: &str) -> u64 {
 }
 
 /// Returns the stored versions, newest first.
-pub(super) fn list(storage: &dyn Storage) -> Vec<Version> {
+pub(super) fn list(slot: &Slot, storage: &dyn Storage) -> Vec<Version> {
     let mut versions = Vec::new();
-    for key in storage.keys().iter().filter(|key| key.starts_with(KEY_PREFIX)) {
-        if let Some(version) = storage.get(key).and_then(|value| Version::parse(key, &value)) {
+    for key in storage.keys().iter().filter(|key| key.starts_with(slot.version_prefix)) {
+        if let Some(version) = storage.get(key).and_then(|value| Version::parse(slot, key, &value)) {
             insert(&mut versions, version);
         }
     }
@@ -113,19 +141,20 @@ pub(super) fn insert(versions: &mut Vec<Version>, version: Version) {
 }
 
 /// Writes a version, and thins the others out if it is new.
-pub(super) fn store(storage: &mut dyn Storage, version: &Version) -> Result<(), StorageError> {
+pub(super) fn store(slot: &Slot, storage: &mut dyn Storage, version: &Version) -> Result<(), StorageError> {
     let is_new = storage.get(&version.key).is_none();
     storage.set(&version.key, &version.value())?;
     if is_new {
-        thin_out(storage);
+        thin_out(slot, storage);
     }
     Ok(())
 }
 
-fn thin_out(storage: &mut dyn Storage) {
-    let mut versions = list(storage);
-    while versions.len() > MAX_VERSIONS
-        || versions.iter().map(|version| version.text.len()).sum::<usize>() > MAX_TOTAL_BYTES
+fn thin_out(slot: &Slot, storage: &mut dyn Storage) {
+    let mut versions = list(slot, storage);
+    versions.retain(|version| !version.has_passed());
+    while versions.len() > slot.max_versions
+        || versions.iter().map(|version| version.text.len()).sum::<usize>() > slot.max_total_bytes
     {
         let Some(index) = least_valuable(&versions) else { return };
         // If this fails, the next new version tries again.

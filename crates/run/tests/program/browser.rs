@@ -2,7 +2,7 @@
 //! the other tabs later still.
 
 use raftglass_node::store::{Storage, StorageError};
-use raftglass_run::program::{CURRENT_KEY, Program};
+use raftglass_run::program::{Program, WRITE_RAFT};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
@@ -93,7 +93,7 @@ pub struct Browser {
 impl Browser {
     pub fn new() -> Browser {
         let caches: [Cache; 3] = Default::default();
-        let tabs = [0, 1].map(|tab| Program::open(Box::new(caches[tab].clone()), tab as u64, 0));
+        let tabs = [0, 1].map(|tab| Program::open(&WRITE_RAFT, Box::new(caches[tab].clone()), tab as u64, 0));
         Browser { caches, tabs, frozen: [false; 2], now: 0 }
     }
 
@@ -112,13 +112,13 @@ impl Browser {
     }
 
     pub fn write_as_old_release(&mut self, text: &str) {
-        self.caches[2].set(CURRENT_KEY, &text.into()).expect("there is no quota");
+        self.caches[2].set(WRITE_RAFT.current_key, &text.into()).expect("there is no quota");
     }
 
     /// Replaces a tab without any notice to it, as a crash or a reload does.
     pub fn reload(&mut self, tab: usize) {
         let now = self.now();
-        self.tabs[tab] = Program::open(Box::new(self.caches[tab].clone()), now, now);
+        self.tabs[tab] = Program::open(&WRITE_RAFT, Box::new(self.caches[tab].clone()), now, now);
         self.frozen[tab] = false;
     }
 
@@ -160,7 +160,7 @@ impl Browser {
     pub fn reachable(&self) -> Vec<Arc<str>> {
         let items = self.caches[2].0.borrow().items.clone();
         let cache = Cache(Rc::new(RefCell::new(CacheState { items, ..CacheState::default() })));
-        let program = Program::open(Box::new(cache), u64::MAX, self.now);
+        let program = Program::open(&WRITE_RAFT, Box::new(cache), u64::MAX, self.now);
         let versions = program.versions().into_iter().map(|version| version.text);
         [program.text().clone()].into_iter().chain(versions).collect()
     }

@@ -21,8 +21,6 @@ pub const RECORD_LINES: Label = label!("Recorded actions");
 pub const SCRIPT_LINES: Label = label!("Script listing");
 pub const SCRIPT_TEXT: Label = label!("Script");
 pub const EXAMPLES: Label = label!("Examples");
-/// Label of the button that restores the script editor's text after an example has replaced it.
-pub const TEXT_BEFORE: Label = label!("Previous text");
 pub const WATCH: Label = label!("Watch");
 pub const WATCH_EXPLAINED: Label =
     label!("Start a new run and play the script at the chosen speed. It pauses at each note.");

@@ -1,5 +1,6 @@
 //! Texts of the page of *Write Raft*: its tabs, saving the program, and its versions.
 
+use super::results::{AGREEMENT, ELECTIONS, PERSISTENCE, SAFETY};
 use crate::Label;
 use raftglass_node::store::StorageError;
 use raftglass_run::program::{FileError, MAX_PROGRAM_BYTES, Reason, SaveError, Version};
@@ -68,12 +69,17 @@ pub fn with_passed(version: &str, passed: u32) -> String {
 /// Describes a version: why it was kept, and its size.
 pub fn version(version: &Version) -> String {
     let why = match version.reason {
-        Reason::Editing => label!("While you were writing"),
-        Reason::Deletion => label!("Before a deletion"),
-        Reason::StartOver => label!("Before starting over"),
-        Reason::OpenFile => label!("Before opening a file"),
-        Reason::Restore => label!("Before restoring a version"),
-        Reason::OtherTab => label!("From another tab or visit"),
+        Reason::Editing => label!("While you were writing").to_string(),
+        Reason::Deletion => label!("Before a deletion").to_string(),
+        Reason::StartOver => label!("Before starting over").to_string(),
+        Reason::OpenFile => label!("Before opening a file").to_string(),
+        Reason::Restore => label!("Before restoring a version").to_string(),
+        Reason::OtherTab => label!("From another tab or visit").to_string(),
+        Reason::Example => label!("Before opening a script").to_string(),
+        Reason::Passed(part) => {
+            let part = [ELECTIONS, AGREEMENT, PERSISTENCE].get(usize::from(part)).copied().unwrap_or(SAFETY);
+            t!("First to pass “{part}”", part)
+        }
     };
     match version.text.lines().count() {
         1 => t!("{why}, 1 line", why),

@@ -4,3 +4,9 @@
 pub fn now_ms() -> f64 {
     web_sys::window().and_then(|window| window.performance()).map_or(0.0, |performance| performance.now())
 }
+
+/// Returns the time in milliseconds since the Unix epoch.
+#[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
+pub fn unix_ms() -> u64 {
+    js_sys::Date::now() as u64
+}

@@ -2,16 +2,20 @@
 
 use super::draft;
 use super::examples::EXAMPLES;
+use crate::page::common::browser::format_date_time;
 use crate::page::common::dom::key_press::KeyPress;
 use crate::page::common::message::Msg;
 use crate::page::common::message::panels::ScriptMsg;
 use raftglass_input as typed;
+use raftglass_run::program::Version;
 use raftglass_script::script::{self, Script, ScriptError};
-use raftglass_text::Language;
 use raftglass_text::panels::scripts as text;
+use raftglass_text::write_raft::workbench;
+use raftglass_text::{Language, language};
 use raftglass_view::learn::script_start::PlayMode;
 use raftglass_view::panels::script::editor_geometry::{self, ErrorMark, Size};
 use std::borrow::Cow;
+use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
 use web_sys::{HtmlDocument, HtmlSelectElement, HtmlTextAreaElement};
@@ -35,12 +39,20 @@ pub struct Editor {
     parsed: Result<Rc<Script>, Vec<ScriptError>>,
     /// Warnings about commands without an effect.
     warnings: Vec<ScriptError>,
+    /// The earlier versions, as of the last time that their list could be opened.
+    versions: Vec<Version>,
+    /// Whether the editor is replacing the field's text itself, which causes input events too.
+    is_inserting: Rc<Cell<bool>>,
 }
 
 pub enum EditorMsg {
-    Input(String),
-    /// Loads the example with this index or, for `None`, the text that was last replaced.
-    Load(Option<usize>),
+    /// The field has changed.
+    Input,
+    /// Loads the entry with this index, among the examples and then the versions.
+    Load(usize),
+    ListVersions,
+    /// The backup has been read, which may have changed the text.
+    Recovered,
     /// Selects an error or a warning by its index in the list.
     SelectError(usize),
     Run(PlayMode),
@@ -50,22 +62,26 @@ impl Component for Editor {
     type Message = EditorMsg;
     type Properties = Props;
 
-    fn create(_: &Context<Editor>) -> Editor {
-        let text = draft::text();
-        Editor { field: NodeRef::default(), parsed: parse(&text), warnings: script::warnings(&text), text }
+    fn create(ctx: &Context<Editor>) -> Editor {
+        let (text, versions) = (draft::text(), draft::versions());
+        draft::recover(ctx.link().callback(|()| EditorMsg::Recovered));
+        let (parsed, warnings) = (parse(&text), script::warnings(&text));
+        Editor { field: NodeRef::default(), text, parsed, warnings, versions, is_inserting: Rc::default() }
     }
 
     fn update(&mut self, ctx: &Context<Editor>, msg: EditorMsg) -> bool {
-        let changes_text = matches!(msg, EditorMsg::Input(_) | EditorMsg::Load(_));
+        let changes_view = !matches!(msg, EditorMsg::SelectError(_) | EditorMsg::Run(_));
         match msg {
-            EditorMsg::Input(text) => self.set_text(text),
-            EditorMsg::Load(number) => {
-                let example =
-                    number.and_then(|number| EXAMPLES.get(number)).map(|&(_, text)| text.to_owned());
-                let Some(text) = example.or_else(draft::previous) else { return false };
-                draft::replace(text.clone());
-                self.insert_undoably(&text);
+            EditorMsg::Input => self.read_field(),
+            EditorMsg::Load(number) => self.load(number),
+            EditorMsg::ListVersions => self.versions = draft::versions(),
+            EditorMsg::Recovered => {
+                let text = draft::text();
+                if let Some(field) = self.field().filter(|_| text != self.text) {
+                    field.set_value(&text);
+                }
                 self.set_text(text);
+                self.versions = draft::versions();
             }
             EditorMsg::SelectError(number) => self.select_error(number),
             EditorMsg::Run(mode) => match &self.parsed {
@@ -73,7 +89,7 @@ impl Component for Editor {
                 Err(_) => self.select_error(0),
             },
         }
-        changes_text
+        changes_view
     }
 
     fn rendered(&mut self, ctx: &Context<Editor>, first: bool) {
@@ -101,11 +117,29 @@ impl Editor {
         all.get(..Script::MAX_REPORTED_ERRORS).unwrap_or(all)
     }
 
+    fn read_field(&mut self) {
+        let Some(field) = self.field() else { return };
+        let text = self.normalize_line_breaks(field.value());
+        self.set_text(text);
+    }
+
+    fn load(&mut self, number: usize) {
+        if let Some((_, example)) = EXAMPLES.get(number) {
+            draft::show(example);
+        } else if let Some(version) = self.versions.get(number - EXAMPLES.len()) {
+            draft::restore(version);
+        }
+        let text = draft::text();
+        self.is_inserting.set(true);
+        self.insert_undoably(&text);
+        self.is_inserting.set(false);
+        self.set_text(text);
+        self.versions = draft::versions();
+    }
+
     fn set_text(&mut self, text: String) {
-        let text = self.normalize_line_breaks(text);
         self.parsed = parse(&text);
         self.warnings = script::warnings(&text);
-        draft::set(text.clone());
         self.text = text;
     }
 
@@ -161,22 +195,28 @@ impl Editor {
             let list: HtmlSelectElement = event.target_dyn_into()?;
             let chosen = list.value();
             list.set_value("");
-            (!chosen.is_empty()).then(|| EditorMsg::Load(chosen.parse().ok()))
+            chosen.parse().ok().map(EditorMsg::Load)
         });
+        let version_option = |(index, version): (usize, &Version)| {
+            let time = format_date_time(version.time as f64, language().tag());
+            html! {
+                <option value={(EXAMPLES.len() + index).to_string()}>{ time }{" · "}{ workbench::version(version) }</option>
+            }
+        };
         html! {
             <div class="bar">
                 <button type="button" class="main" title={text::WATCH_EXPLAINED} onclick={run(PlayMode::Watch)}>
                     { text::WATCH }
                 </button>
                 <button type="button" title={text::RUN_EXPLAINED} onclick={run(PlayMode::ToTheEnd)}>{ text::RUN }</button>
-                <select aria-label={text::EXAMPLES} onchange={on_example}>
+                <select aria-label={text::EXAMPLES} onchange={on_example} onfocus={link.callback(|_| EditorMsg::ListVersions)}>
                     <option value="" selected=true>{ text::EXAMPLES }</option>
-                    if draft::previous().is_some() {
-                        <option value="before">{ text::TEXT_BEFORE }</option>
-                    }
                     { for EXAMPLES.iter().enumerate().map(|(number, (title, _))| html! {
                         <option value={number.to_string()}>{ *title }</option>
                     }) }
+                    if !self.versions.is_empty() {
+                        <optgroup label={workbench::VERSIONS}>{ for self.versions.iter().enumerate().map(version_option) }</optgroup>
+                    }
                 </select>
             </div>
         }
@@ -188,8 +228,15 @@ impl Editor {
         // Include the hints in the width, so that they can be scrolled into view.
         let columns = marks.iter().map(ErrorMark::columns).fold(columns, usize::max);
         let link = ctx.link();
-        let on_input = link.batch_callback(|event: InputEvent| {
-            event.target_dyn_into::<HtmlTextAreaElement>().map(|field| EditorMsg::Input(field.value()))
+        let is_inserting = self.is_inserting.clone();
+        // Save within the event: on a busy page, a message can wait until after a reload or a crash.
+        let on_input = link.batch_callback(move |event: InputEvent| {
+            if is_inserting.get() {
+                return None;
+            }
+            let field: HtmlTextAreaElement = event.target_dyn_into()?;
+            draft::edit(&typed::normalize_line_endings(&field.value()));
+            Some(EditorMsg::Input)
         });
         let on_key = link.batch_callback(|event: KeyboardEvent| {
             let press = KeyPress::from_event(&event)?;
