@@ -195,7 +195,9 @@ impl Program {
         known.extend(all.iter().filter(|version| version.has_passed()).map(|version| version.text.clone()));
         let mut listed: Vec<Version> = Vec::new();
         for mut version in all.into_iter().filter(|version| !is_blank(&version.text)) {
-            if version.reason == Reason::Editing && version.time > self.opened && !version.is_of_tab(self.slot, self.tab)
+            if version.reason == Reason::Editing
+                && version.time > self.opened
+                && !version.is_of_tab(self.slot, self.tab)
             {
                 version.reason = Reason::OtherTab;
             }
@@ -269,7 +271,8 @@ impl Program {
         self.tick(now);
         match value {
             Some(value) if key != self.slot.current_key => {
-                self.announced = Version::parse(self.slot, key, value).map_or(0, |version| hash(&version.text));
+                self.announced =
+                    Version::parse(self.slot, key, value).map_or(0, |version| hash(&version.text));
             }
             Some(text) if hash(text) != self.announced => _ = self.copy_if_unknown(&text.into()),
             _ => {}
@@ -315,7 +318,9 @@ impl Program {
     /// Ends the draft, and queues the text as a version.
     fn keep(&mut self, reason: Reason) {
         let draft = self.draft.take().filter(|(draft, _)| draft.text == self.text);
-        if self.origin != Origin::Placeholder && !is_blank(&self.text) && self.text.len() <= self.slot.max_text_bytes
+        if self.origin != Origin::Placeholder
+            && !is_blank(&self.text)
+            && self.text.len() <= self.slot.max_text_bytes
         {
             let version = self.new_version(draft.map(|(draft, _)| draft.key), reason, self.text.clone());
             self.queue(version);

@@ -89,20 +89,26 @@ impl Saved {
             let is_empty = catalog::contents(storage, run).is_empty();
             return if is_empty { Ok(None) } else { Err(Unreadable::NoHeader) };
         };
-        let redo = RedoHeader::parse(&header).map_err(Unreadable::Header)?;
-        let header = Header::parse(&header).map_err(Unreadable::Header)?;
+        let saved = Saved::without_cells(storage, run, &header)?;
+        Ok(Some(Saved { cells: read_cells(storage, run), ..saved }))
+    }
+
+    /// Returns the recorded actions of a readable run. Unlike [`Saved::read`], this does not list the storage's keys.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn read_actions(storage: &impl Storage, run: &RunId) -> Option<Vec<Placed>> {
+        Some(Saved::without_cells(storage, run, &storage.get(&run.header_key())?).ok()?.actions)
+    }
+
+    fn without_cells(storage: &impl Storage, run: &RunId, header: &str) -> Result<Saved, Unreadable> {
+        let redo = RedoHeader::parse(header).map_err(Unreadable::Header)?;
+        let header = Header::parse(header).map_err(Unreadable::Header)?;
         let after = redo.as_ref().map(|redo| redo.after);
         let (mut actions, blocks) = read_record(storage, run, after.unwrap_or(usize::MAX))?;
         check_action_count(actions.len(), after.unwrap_or(0))?;
         actions.extend(redo.into_iter().flat_map(|redo| redo.actions));
         check_action_count(actions.len(), header.actions)?;
-        Ok(Some(Saved {
-            header,
-            actions,
-            blocks,
-            cells: read_cells(storage, run),
-            unfinished: after.is_some(),
-        }))
+        Ok(Saved { header, actions, blocks, cells: FoundCells::new(), unfinished: after.is_some() })
     }
 
     /// Splits the actions into those before and those after the run's last saved position.

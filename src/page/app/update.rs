@@ -34,14 +34,7 @@ impl App {
             Msg::Url(change) => self.change_url(change),
             Msg::Progress(ticket, label, done) => return self.update_progress(&ticket, label, done),
             Msg::DeleteRuns(runs) => {
-                let delete = async move {
-                    let mut all_deleted = true;
-                    for run in runs {
-                        all_deleted &= browser::delete_run(&run).await == Ok(true);
-                    }
-                    Msg::RunsDeleted(all_deleted)
-                };
-                spawn(ctx, Box::pin(delete));
+                spawn(ctx, Box::pin(async move { Msg::RunsDeleted(browser::delete_runs(&runs).await) }));
             }
             Msg::RunsDeleted(all_deleted) => {
                 self.saved_runs_status =

@@ -2,7 +2,7 @@
 
 use crate::page::common::browser::task_runs::Browser;
 use crate::page::common::browser::{self, WebStorage, run_header};
-use raftglass_run::{Header, RunId, StoredRun, has_branches, run_names};
+use raftglass_run::{Header, RunId, StoredRun, has_branches, run_names, stored_runs_where};
 use raftglass_view::learn::own_work::has_own_work;
 use raftglass_view::learn::platform::RunNotes as _;
 use raftglass_view::learn::task::TaskNote;
@@ -26,12 +26,9 @@ pub(super) fn is_disposable(run: &RunId, header: Option<&Header>, untouched: boo
     !run.is_of_task() && browser::last_used(run).is_some() && (is_question() || untouched())
 }
 
-/// Returns the task runs that exceed the limits, which keep the most recently used ones. Runs with branches or
-/// the user's work do not count.
-fn surplus_task_runs(storage: &WebStorage, open: &RunId) -> Vec<RunId> {
-    let mut runs = browser::runs();
-    runs.retain(|run| run.id.is_of_task() && run.id != *open && !has_branches(storage, &run.id));
-    runs.retain(|run| !has_own_work(&Browser, &run.id));
+/// Returns those of the task runs `unused` that exceed the limits, which keep the most recently used ones.
+fn surplus_task_runs(storage: &WebStorage, unused: &[RunId], open: &RunId) -> Vec<RunId> {
+    let runs = stored_runs_where(storage, &|run| unused.contains(run));
     let (mut kept, mut characters) = (0, 0);
     let used = |run: &StoredRun| browser::last_used(&run.id).unwrap_or_default();
     let mut runs: Vec<(f64, StoredRun)> = runs.into_iter().map(|run| (used(&run), run)).collect();
@@ -55,12 +52,23 @@ pub fn delete_disposable(open: &RunId) {
     let Ok(storage) = WebStorage::local() else { return };
     // The end of a script links back to the previous run, so keep untouched runs then.
     let untouched = !open.is_of_script();
-    let mut runs = run_names(&storage);
-    let surplus =
-        if runs.iter().any(RunId::is_of_task) { surplus_task_runs(&storage, open) } else { Vec::new() };
-    runs.retain(|run| run != open && !has_branches(&storage, run));
-    runs.retain(|run| is_disposable(run, run_header(&storage, run).as_ref(), untouched));
-    for run in runs.into_iter().chain(surplus) {
+    let (mut unused, mut disposable) = (Vec::new(), Vec::new());
+    for run in run_names(&storage) {
+        if run == *open || has_branches(&storage, &run) {
+            continue;
+        }
+        if run.is_of_task() {
+            if !has_own_work(&Browser, &run) {
+                unused.push(run);
+            }
+        } else if is_disposable(&run, run_header(&storage, &run).as_ref(), untouched) {
+            disposable.push(run);
+        }
+    }
+    if !unused.is_empty() {
+        disposable.append(&mut surplus_task_runs(&storage, &unused, open));
+    }
+    for run in disposable {
         spawn_local(browser::discard_run(run));
     }
 }

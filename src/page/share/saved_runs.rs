@@ -11,8 +11,9 @@ use raftglass_run::{Header, RunId, StoredRun, has_branches};
 use raftglass_text as text;
 use raftglass_view::learn::own_work::has_own_work;
 use raftglass_view::learn::platform::RunNotes as _;
+use raftglass_view::learn::resumption::is_solved;
 use raftglass_view::learn::task::TaskNote;
-use raftglass_view::share::run_name::run_name;
+use raftglass_view::share::run_name::{number_equal_names, run_name};
 use std::cmp::Ordering;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
@@ -23,7 +24,7 @@ use yew::{AttrValue, Callback, Event, Html, MouseEvent, TargetCast as _, html};
 #[derive(Clone, PartialEq)]
 pub struct SavedRun {
     id: RunId,
-    name: AttrValue,
+    name: String,
     /// The run's length, its size, its answers, whether it has branches, and the time when it was last open.
     details: AttrValue,
     open: bool,
@@ -42,6 +43,7 @@ pub fn list(open: Option<&RunId>) -> Rc<[SavedRun]> {
         })
         .collect();
     runs.sort_by(|(one, _), (other, _)| other.partial_cmp(one).unwrap_or(Ordering::Equal));
+    number_equal_names(&Browser, runs.iter_mut().rev().map(|(_, run)| (&run.id, &mut run.name)));
     runs.into_iter().map(|(_, run)| run).collect()
 }
 
@@ -61,13 +63,16 @@ fn describe(
     if let Some(answers @ 1..) = Browser.task_of(&run.id).map(|task| task.answers()) {
         details = text::run_with_answers(&details, answers);
     }
+    if is_solved(&Browser, &run.id) {
+        details = text::run_solved(&details);
+    }
     if has_branches(storage, &run.id) {
         details = text::run_with_branches(&details);
     }
     if let Some(last_used) = last_used {
         details = text::run_used(&details, &browser::format_date_time(last_used, text::language().tag()));
     }
-    SavedRun { name: name.into(), details: details.into(), open: Some(&run.id) == open, id: run.id }
+    SavedRun { name, details: details.into(), open: Some(&run.id) == open, id: run.id }
 }
 
 /// Returns whether a run belongs in the list. Every run that the cleanup keeps for good does, and so do

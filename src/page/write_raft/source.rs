@@ -61,7 +61,8 @@ impl Source {
             Ok(storage) => (Box::new(storage), None),
             Err(error) => (Box::new(Unavailable(error.clone())), Some(SaveError::Storage(error))),
         };
-        let program = Program::open(&WRITE_RAFT, storage, browser::random::seed().unwrap_or_default(), unix_ms());
+        let program =
+            Program::open(&WRITE_RAFT, storage, browser::random::seed().unwrap_or_default(), unix_ms());
         let on_backup = on.reform(SourceMsg::Backup);
         backup::read(&WRITE_RAFT, move |backup| on_backup.emit(backup));
         let mut notice = None;

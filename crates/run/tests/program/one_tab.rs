@@ -91,7 +91,10 @@ fn a_huge_paste_is_not_saved_and_costs_nothing() {
     let mut program = open(&cache, 0);
     program.edit("mine", 1);
     program.edit(&"x".repeat(MAX_PROGRAM_BYTES + 1), 2);
-    assert_eq!((program.error(), cache.get(WRITE_RAFT.current_key)), (Some(&SaveError::TooLarge), Some("mine".into())));
+    assert_eq!(
+        (program.error(), cache.get(WRITE_RAFT.current_key)),
+        (Some(&SaveError::TooLarge), Some("mine".into()))
+    );
     program.edit("mine", 3);
     assert!(program.is_saved());
 }
@@ -121,7 +124,10 @@ fn a_full_storage_keeps_the_program_through_start_over_and_recovers() {
     assert!(program.is_saved() && !program.has_unstored_versions());
 
     program.replace("starter", Reason::StartOver, 2);
-    assert_eq!((program.error(), cache.get(WRITE_RAFT.current_key)), (Some(&FULL), Some(mine.as_str().into())));
+    assert_eq!(
+        (program.error(), cache.get(WRITE_RAFT.current_key)),
+        (Some(&FULL), Some(mine.as_str().into()))
+    );
     assert_eq!(listed(&program), [(Reason::StartOver, mine.clone())]);
 
     cache.leave_free(10_000);

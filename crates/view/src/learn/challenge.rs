@@ -1,14 +1,15 @@
 //! An attempt at a challenge, which is evaluated as the run progresses.
 
 use super::platform::Platform;
-use super::replay;
 use super::scene::Scene;
 use super::score::Score;
 use super::script_start::{LoadedChallenge, ScriptStart, Task};
 use super::task_run::{Effect, TaskRun};
+use super::{replay, resumption};
 use crate::common::views;
 use raftglass_embed::SCRIPT_END;
 use raftglass_raft::ServerId;
+use raftglass_run::RunId;
 use raftglass_script::script::{self, Attempt, Blocker, Judgement, Script};
 use raftglass_sim::{Invariant, Micros, Record, ReplayEnd, Violation, World};
 use raftglass_text::learn::challenges as text;
@@ -158,7 +159,7 @@ impl ChallengeTask {
         if !self.judge(run.session.world(), is_past) {
             run.emit(Effect::RunSlice);
         } else if !is_past {
-            self.update_score(run.session.world(), run.platform);
+            self.update_score(run.session.world(), run.platform, run.session.run());
             self.remember_work(run);
         }
         if self.view.score.is_some() && !was_solved && !run.panels_open {
@@ -202,12 +203,15 @@ impl ChallengeTask {
         true
     }
 
-    fn update_score(&mut self, world: &World, platform: &impl Platform) {
+    fn update_score(&mut self, world: &World, platform: &impl Platform, run: Option<&RunId>) {
         let view = &mut self.view;
         if self.scored != view.judgement {
             self.scored = view.judgement.clone();
             self.solving_run = view.judgement.solved.map(|_| world.record().clone());
             view.score = Score::of_challenge(&view.judgement, view.loaded.challenge.goals.len(), world);
+            if let Some(run) = run {
+                resumption::set_solved(platform, run, view.judgement.solved.is_some());
+            }
             if let (Some(_), Some(card)) = (view.judgement.solved, view.loaded.card) {
                 platform.update_progress(|progress| progress.solve(card, view.judgement.actions));
             }

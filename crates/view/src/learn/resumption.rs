@@ -24,6 +24,8 @@ const SCRIPT_KEY: &str = "script";
 const DEMONSTRATION_KEY: &str = "demonstration";
 /// The metadata key of the number of hints that a challenge shows.
 const HINTS_KEY: &str = "hints";
+/// The metadata key that is `1` if the run solves its challenge.
+const SOLVED_KEY: &str = "solved";
 
 /// Stores the task or script that starts in a run.
 pub(super) fn save(platform: &impl Platform, run: &RunId, start: &ScriptStart) {
@@ -72,6 +74,17 @@ pub(super) fn hints_shown(platform: &impl Platform, run: &RunId) -> u8 {
 
 pub(super) fn count_hint(platform: &impl Platform, run: &RunId) {
     platform.set_note(run, HINTS_KEY, &hints_shown(platform, run).saturating_add(1).to_string());
+}
+
+/// Returns whether a stored run has solved its challenge. Releases up to 0.10.0 did not store that.
+pub fn is_solved(platform: &impl Platform, run: &RunId) -> bool {
+    platform.note(run, SOLVED_KEY).is_some_and(|value| value == "1")
+}
+
+pub(super) fn set_solved(platform: &impl Platform, run: &RunId, solved: bool) {
+    if is_solved(platform, run) != solved {
+        platform.set_note(run, SOLVED_KEY, if solved { "1" } else { "0" });
+    }
 }
 
 /// Returns the options for watching a run that the rules panel has found. Violations of properties other than

@@ -88,10 +88,9 @@ pub fn file_name(platform: &impl Platform, run: &RunId) -> Option<String> {
 /// Returns whether a stored run may have an action of the user. The restarts of reloads do not count.
 pub fn has_user_actions(platform: &impl Platform, run: &RunId) -> bool {
     let scripted = action_count(platform, run).unwrap_or(0);
-    let saved = platform.storage_of(run).and_then(|storage| Saved::read(&storage, run).ok()?);
-    saved.is_none_or(|saved| {
-        saved.actions.iter().skip(scripted).any(|placed| placed.action != Action::ReloadAll)
-    })
+    let actions = platform.storage_of(run).and_then(|storage| Saved::read_actions(&storage, run));
+    actions
+        .is_none_or(|actions| actions.iter().skip(scripted).any(|placed| placed.action != Action::ReloadAll))
 }
 
 /// Stores the line that a run's script has reached, if its origin is stored.

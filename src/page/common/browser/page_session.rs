@@ -5,7 +5,7 @@ use super::random::random_bits;
 use super::web_storage::{Area, WebStorage};
 use super::{failed_writes, rescue, task_runs, wait};
 use crate::page::common::browser::task_runs::Browser;
-use raftglass_node::store::{Storage as _, StorageError};
+use raftglass_node::store::Storage as _;
 use raftglass_run::saved_run::{self, Unreadable};
 use raftglass_run::{
     self as run, Header, MemoryOnlyReason, OpenError, OpenResult, Opening, Progress, RunId, Session,
@@ -14,6 +14,7 @@ use raftglass_run::{
 use raftglass_sim::{Micros, Setup, SetupError};
 use raftglass_text as text;
 use raftglass_view::learn::platform::RunNotes as _;
+use raftglass_view::share::run_name::COPY_KEY;
 use std::rc::Rc;
 use web_sys::History;
 
@@ -100,6 +101,9 @@ pub type ProgressCallback = Rc<dyn Fn(u64, u64) -> bool>;
 
 /// Number of events replayed before yielding to the browser, which takes about 10 ms.
 pub(super) const EVENTS_PER_SLICE: u64 = 10_000;
+
+/// Number of runs that are locked at once, and deleted with one listing of the storage's keys.
+const DELETION_BATCH: usize = 100;
 
 /// Number of characters that runs leave free for course progress, programs and branches: a tenth of what
 /// browsers grant.
@@ -250,16 +254,21 @@ pub fn runs() -> Vec<StoredRun> {
     WebStorage::local().map(|storage| run::stored_runs(&storage)).unwrap_or_default()
 }
 
-/// Deletes a stored run. Returns `false`, without deleting it, if any tab has it open, including this one.
-///
-/// # Errors
-/// Returns a [`StorageError`] if localStorage is unavailable or the deletion fails.
-pub async fn delete_run(run: &RunId) -> Result<bool, StorageError> {
-    let mut storage = WebStorage::local()?;
-    match lock(run, &storage).await {
-        Locked::Here(_permit) => run::delete(&mut storage, run).map(|()| true),
-        Locked::Elsewhere => Ok(false),
+/// Deletes stored runs, except those that any tab has open. Returns whether all were deleted.
+pub async fn delete_runs(runs: &[RunId]) -> bool {
+    let Ok(mut storage) = WebStorage::local() else { return false };
+    let mut all_deleted = true;
+    for batch in runs.chunks(DELETION_BATCH) {
+        let (mut locked, mut permits) = (Vec::new(), Vec::new());
+        for run in batch {
+            if let Locked::Here(permit) = lock(run, &storage).await {
+                locked.push(run.clone());
+                permits.push(permit);
+            }
+        }
+        all_deleted &= run::delete_all(&mut storage, &locked).is_ok() && locked.len() == batch.len();
     }
+    all_deleted
 }
 
 /// Deletes a stored run without a request from the user, unless a tab has it open or it has branches.
@@ -304,8 +313,10 @@ impl RunInOtherTab {
             return Opened::Elsewhere(RunInOtherTab(target));
         };
         let Target { run, storage, .. } = target.clone();
-        let opening = Opening::copy(&target.storage, &from, storage, run, Box::new(permit));
-        target.replay(opening, on_progress).await
+        let opening = Opening::copy(&target.storage, &from, storage, run.clone(), Box::new(permit));
+        let opened = target.replay(opening, on_progress).await;
+        Browser.set_note(&run, COPY_KEY, "1");
+        opened
     }
 
     /// Opens the state that the other tab has saved, in memory only.
