@@ -14,6 +14,7 @@ pub mod introduction;
 pub mod learn_dialog;
 mod lesson_card;
 pub mod next_task;
+mod offer_card;
 mod page_overflow;
 pub mod platform;
 pub mod playable;

@@ -21,6 +21,7 @@ mod rest;
 mod storage;
 mod tab;
 mod truth;
+mod typing;
 mod ways_in;
 mod witness;
 

@@ -10,6 +10,7 @@ use raftglass_embed::PagePart;
 use raftglass_practice::{QuestionFilter, QuestionKind};
 use raftglass_text::learn::lessons::{self, Lesson};
 use raftglass_text::{self as text, Label, learn};
+use raftglass_view::learn::course::Step;
 use yew::{AttrValue, Callback, Classes, Html, classes, html};
 
 /// The contents of the card that shows a task.
@@ -93,7 +94,7 @@ pub fn shows_links() -> bool {
 }
 
 pub fn lesson_button(lesson: &'static Lesson) -> Button {
-    Button::new(learn::lesson_title(&lesson.title), LearnMsg::OpenLesson(lesson, 0).into())
+    Button::new(learn::lesson_title(&lesson.title), LearnMsg::OpenStep(Step::Lesson(lesson)).into())
 }
 
 /// Returns the message that starts a series of exam questions of one kind.

@@ -6,7 +6,7 @@ mod progress_link;
 
 use super::card::{lesson_button, practice_msg};
 use super::practice::question_generation;
-use super::{next_task, progress_storage, script_loading};
+use super::{next_task, progress_storage, script_loading, task_resumption};
 use crate::page::common::browser::task_runs::Browser;
 use crate::page::common::dom::single_file;
 use crate::page::common::message::learn::{LearnMsg, LearnTab};
@@ -16,9 +16,10 @@ use crate::page::common::widgets::buttons::{Button, close_button};
 use crate::page::common::widgets::citation::citation;
 use crate::page::common::widgets::copy_field::CopyField;
 use crate::page::common::widgets::memoized_component::on_click;
-use course_list::CourseList;
+use course_list::{CourseList, start_again_button};
 use exam_printing::PrintableExam;
 use raftglass_practice::{Learner, QuestionFilter, QuestionKind, Series, Skill};
+use raftglass_run::RunId;
 use raftglass_text::learn::challenges::{self, CHALLENGES, ChallengeCard};
 use raftglass_text::learn::lessons::{self, LESSONS, Lesson};
 use raftglass_text::learn::practice::user_study_quiz;
@@ -27,6 +28,7 @@ use raftglass_text::search::faq::{QUESTIONS, Question, SHORT_ANSWERS};
 use raftglass_text::traces::debug_dialog;
 use raftglass_text::{self as text, Label};
 use raftglass_view::learn::course::{self, CHAPTERS, Chapter, CourseStatus, Step};
+use raftglass_view::learn::half_done::{self, HalfDone};
 use raftglass_view::learn::lesson_bookmark::Bookmark;
 use raftglass_view::learn::platform::RunNotes as _;
 use std::mem;
@@ -38,6 +40,8 @@ pub struct LearnDialog {
     is_open: bool,
     tab: LearnTab,
     status: CourseStatus,
+    /// The tasks that have a place to continue at.
+    half_done: Vec<Step>,
     /// The frequently asked question whose answer is shown first.
     answer: Option<&'static Question>,
     /// The reason why the progress in the URL's link was not imported completely.
@@ -63,29 +67,18 @@ impl LearnDialog {
             },
             LearnMsg::ContinueWith(step) => self.open_step(run, step, true),
             LearnMsg::OpenStep(step) => self.open_step(run, step, false),
+            LearnMsg::StartAgain(step) => {
+                half_done::discard(&Browser, step);
+                self.open_step(run, step, false);
+            }
             LearnMsg::SkipTo(step) => {
                 next_task::move_to(step);
                 // Not reloaded from storage, so that skipping also works if storage is denied.
                 self.status.progress.move_to(step);
             }
-            LearnMsg::OpenLesson(lesson, step) => {
-                self.loading = Some(Step::Lesson(lesson));
-                let saved_mark = progress_storage::status()
-                    .progress
-                    .left_at(lesson)
-                    .filter(|mark| mark.step == step)
-                    .cloned();
-                let mark = saved_mark.unwrap_or_else(|| Bookmark::at(lesson, step));
-                on.emit(script_loading::open_lesson(mark, previous_run).into());
-            }
             LearnMsg::ShowAnswer(question) => {
                 (self.answer, self.tab) = (Some(question), LearnTab::Lessons);
                 on.emit(Msg::Dialog(Some(Dialog::Learn)));
-            }
-            LearnMsg::OpenRules => on.emit(script_loading::open_rules().into()),
-            LearnMsg::OpenChallenge(card) => {
-                self.loading = Some(Step::Challenge(card));
-                on.emit(script_loading::open_challenge(card, previous_run).into());
             }
             LearnMsg::Practise(filter) => on.emit(
                 question_generation::next_question(filter, Series::default(), filter.length(), previous_run)
@@ -103,30 +96,38 @@ impl LearnDialog {
         }
     }
 
-    /// Opens a task of the course. With `resume`, the learner has chosen to continue there: it becomes the position
-    /// unless it is finished, a started lesson opens at its place, and a task that is already open stays as it is.
-    fn open_step(&mut self, run: &RunState, step: Step, resume: bool) {
-        let status = progress_storage::status();
-        if resume && !status.is_finished(step) {
+    /// Opens a task of the course, at its place if it is half done. With `is_next`, the learner has chosen to continue the
+    /// course there: it becomes the position unless it is finished, and a task that is already open stays as it is.
+    fn open_step(&mut self, run: &RunState, step: Step, is_next: bool) {
+        let (status, open_run) = (progress_storage::status(), run.session.run().cloned());
+        let becomes_position = is_next && !status.is_finished(step);
+        if becomes_position {
             next_task::move_to(step);
-            let open_task = run.session.run().and_then(|run| Browser.open_task(run));
-            if open_task
-                .is_some_and(|note| step.is_attempted_in(&note) && !status.progress.is_ahead_of(&note))
-            {
-                return run.on.emit(Msg::Dialog(None));
-            }
         }
-        let msg = match step {
-            Step::Lesson(lesson) => {
-                let mark = status.progress.left_at(lesson).filter(|_| resume);
-                LearnMsg::OpenLesson(lesson, mark.map_or(0, |mark| mark.step))
+        let is_continued = is_next || half_done::is_continued(&Browser);
+        let place = if is_continued { HalfDone::of(&Browser, &status.progress, step) } else { None };
+        let is_open = |run: &RunId| match &place {
+            Some(place) => place.is_in(&Browser, run),
+            None => {
+                becomes_position && Browser.open_task(run).is_some_and(|note| step.is_attempted_in(&note))
             }
-            Step::Challenge(card) => LearnMsg::OpenChallenge(card),
-            Step::Questions(chapter) => LearnMsg::Practise(chapter.questions()),
-            Step::Rules => LearnMsg::OpenRules,
-            Step::WriteRaft => return run.on.emit(Msg::WriteRaft(true)),
         };
-        self.handle_message(run, &msg);
+        if open_run.as_ref().is_some_and(is_open) {
+            return run.on.emit(Msg::Dialog(None));
+        }
+        let request = match (place, step) {
+            (Some(HalfDone::Attempt(attempt)), _) => task_resumption::continue_attempt(attempt, true),
+            (Some(HalfDone::Lesson(mark)), _) => script_loading::open_lesson(mark, open_run),
+            (None, Step::Lesson(lesson)) => script_loading::open_lesson(Bookmark::at(lesson, 0), open_run),
+            (None, Step::Challenge(card)) => script_loading::open_challenge(card, open_run),
+            (None, Step::Questions(chapter)) => {
+                return self.handle_message(run, &LearnMsg::Practise(chapter.questions()));
+            }
+            (None, Step::Rules) => script_loading::open_rules(),
+            (None, Step::WriteRaft) => return run.on.emit(Msg::WriteRaft(true)),
+        };
+        self.loading = Some(step);
+        run.on.emit(request.into());
     }
 
     /// Handles the opening or closing of the dialog. On opening, merges a progress link from the URL and
@@ -137,6 +138,9 @@ impl LearnDialog {
         if is_open {
             self.link_problem = progress_link::import().or(self.link_problem);
             self.status = progress_storage::status();
+            self.half_done =
+                CHAPTERS.iter().flat_map(|chapter| [chapter.steps(), chapter.optional()].concat()).collect();
+            self.half_done.retain(|task| HalfDone::of(&Browser, &self.status.progress, *task).is_some());
         } else {
             (self.answer, self.link_problem) = (None, None);
             self.printable_exam.cancel();
@@ -187,6 +191,7 @@ impl LearnDialog {
         let status = &self.status;
         let course = CourseList {
             status,
+            half_done: &self.half_done,
             next: status.next(),
             loading: self.loading,
             takes_focus: self.answer.is_none(),
@@ -244,13 +249,19 @@ impl LearnDialog {
     }
 
     fn challenge_entry(&self, card: &'static ChallengeCard) -> Entry {
-        let solved = self.status.progress.solved_with(card);
-        let solved_with = solved.map(|actions| format!(" · ✓ {}", challenges::solved_with(actions)));
+        let (task, solved) = (Step::Challenge(card), self.status.progress.solved_with(card));
+        let is_half_done = self.half_done.contains(&task);
+        let mut status = card.difficulty().to_string();
+        status.extend(solved.map(|actions| format!(" · ✓ {}", challenges::solved_with(actions))));
+        if is_half_done {
+            status = format!("{status} · {}", text::learn::course::HALF_DONE);
+        }
         Entry {
-            status: card.difficulty().to_string() + &solved_with.unwrap_or_default(),
+            status,
             done: solved.is_some(),
-            loading: self.loading == Some(Step::Challenge(card)),
-            ..Entry::new(card.title, "", LearnMsg::OpenChallenge(card).into())
+            loading: self.loading == Some(task),
+            extra_button: is_half_done.then(|| start_again_button(task)),
+            ..Entry::new(card.title, "", LearnMsg::OpenStep(task).into())
         }
     }
 }
@@ -289,7 +300,7 @@ impl Entry {
                         <small>{ status }</small>
                     }
                 </button>
-                { for extra_button.map(|button| button.primary().view(on)) }
+                { for extra_button.map(|button| button.view(on)) }
             </li>
         }
     }
@@ -311,7 +322,7 @@ fn short_answers(opened: Option<&Question>, on: &Callback<Msg>) -> Html {
 pub fn short_answer(question: &Question, has_link: bool, on: &Callback<Msg>) -> Html {
     let lesson = Lesson::named(question.lesson)
         .filter(|_| has_link)
-        .map(|lesson| Button::new(lesson.title, LearnMsg::OpenLesson(lesson, 0).into()).view(on));
+        .map(|lesson| Button::new(lesson.title, LearnMsg::OpenStep(Step::Lesson(lesson)).into()).view(on));
     html! {
         <>
             <dt>{ question.asked }</dt>
@@ -345,7 +356,7 @@ fn practice_entry(kind: QuestionKind, learner: &Learner) -> Entry {
     Entry {
         status: skill.map_or_else(|| practice_ui::NOT_YET.to_string(), so_far),
         done: skill.is_some_and(|skill| skill.right() == Skill::MAX_ANSWERS),
-        extra_button: lesson.map(lesson_button),
+        extra_button: lesson.map(|lesson| lesson_button(lesson).primary()),
         ..Entry::new(practice::kind(kind), "", practice_msg(kind))
     }
 }

@@ -29,8 +29,20 @@ impl Platform for Browser {
         browser::storage_of(run)
     }
 
+    fn progress(&self) -> Progress {
+        progress_storage::status().progress
+    }
+
     fn update_progress(&self, change: impl FnOnce(&mut Progress)) {
         progress_storage::update_progress(change);
+    }
+
+    fn set_preference(&self, name: &str, value: &str) {
+        browser::save_progress(name, value);
+    }
+
+    fn is_full_page(&self) -> bool {
+        !url::is_figure() && url::saved_task().is_none()
     }
 
     fn remember_attempt(&self, run: &RunId) {
@@ -94,6 +106,7 @@ fn execute(effect: Effect, run: &mut RunState) {
         }
         Effect::OpenSaved(id) => on.emit(task_resumption::open_saved(&id).into()),
         Effect::OpenShared(task) => url::follow_fragment(&task.to_fragment()),
+        Effect::ContinueAttempt(attempt) => on.emit(task_resumption::continue_attempt(attempt, false).into()),
         Effect::OpenOwnRun => on.emit(OpenRequest::new(RunSource::Own).into()),
         Effect::OpenRules => on.emit(script_loading::open_rules().into()),
         Effect::ResumeStoredTask(id) => task_resumption::resume_task(&id, run),

@@ -6,7 +6,7 @@ use super::page_overflow::PageOverflow;
 use super::practice::question::{QuestionTask, QuestionView};
 use super::practice::question_code::QuestionCode;
 use super::step_scrolling::StepScrolling;
-use super::{card, challenge_card, lesson_card, playable};
+use super::{card, challenge_card, lesson_card, offer_card, playable};
 use crate::page::common::dom::url::shows_exits;
 use crate::page::common::message::Msg;
 use crate::page::common::message::learn::TaskMsg;
@@ -16,7 +16,7 @@ use raftglass_text::learn::{challenges, practice_ui};
 use raftglass_text::panels::scripts;
 use raftglass_view::embedding::presenter_keys::Press;
 use raftglass_view::learn::challenge::ChallengeView;
-use raftglass_view::learn::learning::Learning;
+use raftglass_view::learn::learning::{Learning, Offer};
 use raftglass_view::learn::step::{StepContent, StepView};
 use raftglass_view::learn::task::TaskKind;
 use yew::{Callback, Html};
@@ -73,6 +73,9 @@ impl CardState {
 
     /// Returns the keys that the card needs.
     pub fn keys(&self, learning: &Learning) -> CardKeys {
+        if learning.offer().is_some() {
+            return if self.question.is_some() { CardKeys::All } else { CardKeys::None };
+        }
         if let Some(QuestionTask { view, .. }) = &self.question {
             return match (&view.result, &view.answer) {
                 (Some(_), _) => CardKeys::All,
@@ -97,6 +100,9 @@ impl CardState {
     pub fn view(&self, learning: &Learning, on: &Callback<Msg>) -> Html {
         if let Some(figure) = learning.playable() {
             return playable::sentence(figure);
+        }
+        if let Some(offer) = learning.offer() {
+            return part(TaskCard { view: TaskView::Offer(offer), on: on.clone() });
         }
         let view = match (learning.challenge(), &self.question) {
             (Some(challenge), _) => TaskView::Challenge(challenge.clone()),
@@ -126,6 +132,7 @@ enum TaskView {
     Lesson(Option<StepView>),
     Challenge(ChallengeView),
     Question(QuestionView),
+    Offer(Offer),
 }
 
 impl Part for TaskCard {
@@ -135,6 +142,7 @@ impl Part for TaskCard {
             TaskView::Lesson(step) => {
                 (scripts::LESSON, true, step.as_ref().map(|step| lesson_card::card(step, on)))
             }
+            TaskView::Offer(offer) => (scripts::LESSON, true, Some(offer_card::card(*offer, on))),
             TaskView::Challenge(view) => (challenges::TITLE, true, Some(challenge_card::card(view, on))),
             // No live region is needed, because the focus moves to the new content.
             TaskView::Question(view) => {

@@ -4,15 +4,17 @@ use super::practice::question_code::QuestionCode;
 use super::practice::question_generation;
 use super::progress_storage;
 use super::script_loading::{self, Problems};
-use crate::page::common::browser::task_runs::Browser;
+use crate::page::common::browser::task_runs::{Browser, new_task_run_id};
+use crate::page::common::browser::{self, Locked};
 use crate::page::common::message::Msg;
 use crate::page::common::message::learn::TaskMsg;
 use crate::page::common::message::open_request::{OpenRequest, RunSource, UrlChange};
 use crate::page::common::run_state::RunState;
-use raftglass_run::{OpenResult, RunId};
+use raftglass_run::{OpenResult, RunId, duplicate};
 use raftglass_script::script::Script;
 use raftglass_sim::{Micros, Setup, Span, World};
 use raftglass_text::learn::challenges::ChallengeCard;
+use raftglass_view::learn::half_done;
 use raftglass_view::learn::resumption::StoredTask;
 use raftglass_view::learn::script_start::{Launch, ScriptStart};
 use raftglass_view::learn::task::TaskNote;
@@ -32,15 +34,35 @@ fn resume(stored: StoredTask, push: bool) -> Option<OpenRequest> {
     if let TaskNote::OwnLesson(..) | TaskNote::Challenge(None) | TaskNote::Solution(None, _) = stored.note {
         return None;
     }
-    Some(script_loading::request_after_fetch(Box::new(move || {
-        let stored = stored.clone();
-        Box::pin(async move {
-            let launch = load(&stored).await?.ok_or_else(Vec::new)?.beside_branches(&Browser);
-            let url = launch.start.task.as_ref().map_or(UrlChange::Keep, UrlChange::for_task);
-            let request = OpenRequest::from(launch).with_url(url);
-            Ok(if push { request } else { request.in_current_entry() })
-        })
-    })))
+    Some(script_loading::request_after_fetch(Box::new(move || Box::pin(request(stored.clone(), push)))))
+}
+
+/// Returns the request that continues a half-done quiz or challenge, in a new history entry if `push` is set.
+pub fn continue_attempt(attempt: StoredTask, push: bool) -> OpenRequest {
+    script_loading::request_after_fetch(Box::new(move || {
+        let attempt = attempt.clone();
+        Box::pin(
+            async move { request(copy_if_open_elsewhere(&attempt.run).await.unwrap_or(attempt), push).await },
+        )
+    }))
+}
+
+/// Copies an attempt that another tab has open, and makes the copy its task's place.
+async fn copy_if_open_elsewhere(run: &RunId) -> Option<StoredTask> {
+    let mut storage = browser::storage_of(run)?;
+    let Locked::Elsewhere = browser::lock(run, &storage).await else { return None };
+    let copy = new_task_run_id();
+    // In a full storage, the page instead waits for the other tab.
+    duplicate(&mut storage, run, &copy).ok()?;
+    half_done::set_attempt(&Browser, &copy);
+    StoredTask::of(&Browser, &copy)
+}
+
+async fn request(stored: StoredTask, push: bool) -> Result<OpenRequest, Problems> {
+    let launch = load(&stored).await?.ok_or_else(Vec::new)?.beside_branches(&Browser);
+    let url = launch.start.task.as_ref().map_or(UrlChange::Keep, UrlChange::for_task);
+    let request = OpenRequest::from(launch).with_url(url);
+    Ok(if push { request } else { request.in_current_entry() })
 }
 
 async fn load(stored: &StoredTask) -> Result<Option<Launch>, Problems> {

@@ -38,7 +38,7 @@ async function solveChallenge(page) {
 
 async function showsProgress(page, tab, progress) {
   // A challenge has its own button for the dialog.
-  await page.getByRole("button", { name: /^(Learn|All challenges)$/ }).click();
+  await page.getByRole("button", { name: "Learn", exact: true }).click();
   const dialog = page.getByRole("dialog", { name: "Learn" });
   await dialog.getByRole("button", { name: tab, exact: true }).click();
   await dialog.getByText(progress).waitFor();

@@ -68,7 +68,7 @@ test("newer tasks displace only the runs without an answer or action, and the ot
   await page.evaluate((items) => items.forEach(([key, value]) => localStorage.setItem(key, value)), copied);
   const rows = await savedRuns(page);
   await soon(async () => (await storedRuns(page)).filter((run) => run.startsWith("run-st")), [...kept, ...copies].sort());
-  assert.deepEqual([...new Set(await rows())], [
+  assert.deepEqual([...new Set((await rows()).map((row) => row.replace(/ \(\d+\)/, "")))], [
     "5 servers, seed 9", "Challenge: Elect S3", "Lesson: A split vote", "Lesson: week-1, 1 answer", "Practice, 1 answer",
   ]);
   await page.getByRole("button", { name: "Open the run: Practice" }).click();
@@ -83,7 +83,7 @@ test("a finished lesson stays among the saved runs when its file has changed", a
   await reload(page);
   await page.getByText("saved as a separate run").waitFor();
   await shows(page, "Who leads?");
-  await soon(await savedRuns(page), ["5 servers, seed 9", "Lesson: week-1", "Lesson: week-1, 1 answer"]);
+  await soon(await savedRuns(page), ["5 servers, seed 9", "Lesson: week-1 (1), 1 answer", "Lesson: week-1 (2)"]);
 });
 
 test("dropping a lesson again keeps the finished attempt", async (t) => {

@@ -51,7 +51,7 @@ export async function press(page, name) {
 }
 
 /**
- * Opens an entry of the Learn dialog.
+ * Opens an entry of the Learn dialog at its beginning.
  * @param {Page} page
  * @param {string} tab
  * @param {string | RegExp} name an exact title in the course, or a pattern in the other tabs
@@ -62,7 +62,11 @@ async function learn(page, tab, name) {
   else await page.getByRole("button", { name: "Learn", exact: true }).click();
   const dialog = page.getByRole("dialog", { name: "Learn" });
   await dialog.getByRole("button", { name: tab, exact: true }).click();
-  if (typeof name === "string") await openFromLearn(page, name);
+  await dialog.getByRole("button", { name: tab, exact: true, pressed: true }).waitFor();
+  const startAgain = dialog.locator("li", { hasText: name }).getByRole("button", { name: "Start again", includeHidden: true });
+  // A collapsed chapter may hide the button.
+  if (await startAgain.count()) await startAgain.dispatchEvent("click");
+  else if (typeof name === "string") await openFromLearn(page, name);
   else await dialog.getByRole("listitem").or(dialog.locator(".practice-start")).getByRole("button", { name }).first().click();
   await dialog.waitFor({ state: "detached" });
 }

@@ -64,17 +64,25 @@ test("newer practice results travel back", async (t) => {
   await learn(phone).getByText("Continue on another device").waitFor();
   await visit(phone, "?practice=committed-1-5");
   await answer(phone);
-  const results = async (page) => (await storage(page))["raftglass/preference/practice"].match(/\bcommitted~\d~[01]{5}/)[0];
+  const results = async (page) => (await storage(page))["raftglass/preference/progress-1"].match(/\bcommitted~\d~([01]{5})/)[1];
   const newer = await results(phone);
   assert.notEqual(newer, await results(laptop));
   await visit(laptop, await progressLink(phone));
   await soon(() => results(laptop), newer);
 });
 
+test("a link never lowers a level", async (t) => {
+  const { page } = await openPage(t, { query: "?learn#learned=elected~2~11" });
+  await learn(page).getByText("Continue on another device").waitFor();
+  await visit(page, "?learn#learned=elected~1~000");
+  await learn(page).getByRole("button", { name: "Practice", exact: true }).click();
+  assert.match(await learn(page).getByText(/0 of the last 3/).innerText(), /Medium/);
+});
+
 test("looking at other tasks loses nothing, and working on one leaves the place in the other", async (t) => {
   const { page } = await openCluster(t, { query: "?speed=10" });
   await beginSplitVote(page);
-  for (const title of ["Timeouts and latency", "A split vote", "Questions: Elections"]) {
+  for (const title of ["Timeouts and latency", "Questions: Elections"]) {
     await visit(page, "?learn&speed=10");
     await continues(page, "Continue at step 4 1.2 A split vote");
     await openFromLearn(page, title);
@@ -86,13 +94,14 @@ test("looking at other tasks loses nothing, and working on one leaves the place 
   await visit(page, "?learn&speed=10");
   await continues(page, "Continue at step 2 2.1 The life of an entry");
   await learn(page).locator("summary", { hasText: "Elections" }).first().click();
-  await resumesSplitVote(page, learn(page).getByRole("button", { name: "Continue at step 4" }));
+  await resumesSplitVote(page, learn(page).getByRole("button", { name: /^A split vote.*Half done/ }));
 });
 
 test("Continue leads to the place of a lesson that is open at its beginning", async (t) => {
   const { page } = await openCluster(t, { query: "?speed=10" });
   await beginSplitVote(page);
-  await TASKS.lesson.start(page);
+  await visit(page, "?lesson=split-vote&at=0&speed=10");
+  await shows(page, "1 of 7");
   await command(page, "Learn");
   await resumesSplitVote(page, continueButton(page));
 });

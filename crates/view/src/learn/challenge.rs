@@ -5,7 +5,7 @@ use super::scene::Scene;
 use super::score::Score;
 use super::script_start::{LoadedChallenge, ScriptStart, Task};
 use super::task_run::{Effect, TaskRun};
-use super::{replay, resumption};
+use super::{half_done, replay, resumption};
 use crate::common::views;
 use raftglass_embed::SCRIPT_END;
 use raftglass_raft::ServerId;
@@ -143,6 +143,7 @@ impl ChallengeTask {
     }
 
     pub fn restart(&self, run: &mut TaskRun<impl Platform>) {
+        run.session.run().into_iter().for_each(|id| half_done::discard_attempt(run.platform, id));
         run.emit(Effect::Open(ScriptStart::of_challenge(self.view.loaded.clone(), run.id()).into()));
     }
 
@@ -174,6 +175,7 @@ impl ChallengeTask {
             run.remember_attempt();
             if let Some(card) = self.view.loaded.card.filter(|_| self.view.judgement.actions > 0) {
                 run.platform.update_progress(|progress| progress.work_on_challenge(card));
+                run.session.run().into_iter().for_each(|id| half_done::record_work(run.platform, id));
             }
         }
     }

@@ -4,6 +4,7 @@
 mod figure;
 mod host;
 mod messages;
+mod offer;
 mod page_content;
 mod position;
 mod scene;
@@ -12,6 +13,7 @@ mod steps;
 mod task_script;
 
 pub(super) use figure::SuspendedAttempt;
+pub use offer::Offer;
 pub use task_script::TaskScript;
 
 use super::challenge::{ChallengeTask, ChallengeView};
@@ -51,6 +53,7 @@ pub struct Learning {
     /// The last stored line of the script.
     saved_line: Option<usize>,
     step: Option<StepView>,
+    offer: Option<Offer>,
     scene: Option<Scene>,
     figure: FigureState,
     /// Whether the reader has tried another action than the step asks for.
@@ -268,12 +271,15 @@ impl Learning {
         {
             challenge.refresh(run);
         }
+        self.refresh_offer(run.platform);
         let world = run.session.world();
         self.scene = self.refresh_figure(world, run.playing).or_else(|| self.build_scene(world));
     }
 
     pub fn has_card(&self) -> bool {
-        matches!(self.task, Some(OpenTask::Challenge(_) | OpenTask::Question(_))) || self.step.is_some()
+        matches!(self.task, Some(OpenTask::Challenge(_) | OpenTask::Question(_)))
+            || self.step.is_some()
+            || self.offer.is_some()
     }
 
     /// Returns whether a task or a script has a text for the reader, now or at a later step.

@@ -28,6 +28,8 @@ pub enum TaskMsg {
     Solution,
     /// Replays the attempt at a challenge with its wrong rule restored.
     ReplayCorrectly,
+    /// Continues a half-done task at its place, as its link has offered.
+    Resume,
     /// Restarts the challenge or the script.
     Restart,
     /// Opens the task of a figure at its start.

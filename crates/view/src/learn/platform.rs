@@ -68,7 +68,15 @@ pub trait Platform: RunNotes {
     /// Returns the storage that holds a run, or `None` if the run is not stored.
     fn storage_of(&self, run: &RunId) -> Option<Self::Storage>;
 
+    fn progress(&self) -> Progress;
+
     fn update_progress(&self, change: impl FnOnce(&mut Progress));
+
+    /// Stores a part of the progress that [`RunNotes::preference`] reads, and reports a failure to the user.
+    fn set_preference(&self, name: &str, value: &str);
+
+    /// Returns `false` in a figure, a SCORM package, or a page that was saved with a task.
+    fn is_full_page(&self) -> bool;
 
     /// Records that the student has worked in `run`, so that a saved page resumes it.
     fn remember_attempt(&self, run: &RunId);

@@ -99,7 +99,7 @@ pub fn rules_run_start(
     ScriptStart { at, expected_violation, task: Some(Task::RulesRun), ..start }
 }
 
-fn header(platform: &impl Platform, run: &RunId) -> Option<Header> {
+pub(super) fn header(platform: &impl Platform, run: &RunId) -> Option<Header> {
     Header::parse(&platform.storage_of(run)?.get(&run.header_key())?).ok()
 }
 

@@ -1,6 +1,7 @@
 //! The open run as a task sees it, and the task's requests to the page.
 
 use super::platform::Platform;
+use super::resumption::StoredTask;
 use super::script_start::{Launch, ScriptStart, Task};
 use raftglass_run::share::SharedTask;
 use raftglass_run::{RunId, Session, Travel};
@@ -37,6 +38,8 @@ pub enum Effect {
     OpenSaved(RunId),
     /// Opens the lesson or challenge of a shared run at its start, by its link.
     OpenShared(SharedTask),
+    /// Continues a half-done quiz or challenge, in the tab's current history entry.
+    ContinueAttempt(StoredTask),
     OpenOwnRun,
     OpenRules,
     /// Fetches and resumes the built-in task that is stored with the run, if any.

@@ -1,5 +1,5 @@
 //! A browser tab in memory. Like the page, it only opens runs, forwards input and executes effects.
-//! Of these, it executes only `Open`, `ContinueWith` and `RunSlice`. Only the page tests close a task or open an exam question.
+//! Of these, it executes only `Open`, `ContinueWith`, `ContinueAttempt` and `RunSlice`. Only the page tests close a task or open an exam question.
 
 use super::cases::{Case, Route, load};
 use raftglass_embed::{Options, Panel, ScriptSource};
@@ -10,7 +10,7 @@ use raftglass_run::{
     AlwaysPermit, MemoryOnlyReason, OpenError, OpenResult, Opening, Progress, RunId, Session, Travel,
     Unreadable, read_cells,
 };
-use raftglass_script::script::{Script, ScriptPlayer};
+use raftglass_script::script::{Challenge, Script, ScriptPlayer};
 use raftglass_sim::{Action, Micros, Setup, World};
 use raftglass_view::learn::host_events::HostEvent;
 use raftglass_view::learn::learning::Learning;
@@ -18,7 +18,8 @@ use raftglass_view::learn::message::TaskMsg;
 use raftglass_view::learn::platform::{Platform, RunNotes};
 use raftglass_view::learn::progress;
 use raftglass_view::learn::resumption::StoredTask;
-use raftglass_view::learn::script_start::{Launch, Placement, ScriptStart};
+use raftglass_view::learn::script_start::{Launch, LoadedChallenge, Placement, ScriptStart};
+use raftglass_view::learn::task::TaskNote;
 use raftglass_view::learn::task_run::{Effect, TaskRun};
 use raftglass_view::learn::visit::{StoredRun, UrlScript, Visit};
 use std::cell::{Cell, RefCell};
@@ -55,6 +56,7 @@ pub struct Browser {
     pub storage: LocalStorage,
     pub options: Options,
     visit: Rc<Visit>,
+    pub preferences: LocalStorage,
     pub progress: RefCell<progress::Progress>,
     clock_ms: Cell<f64>,
     pub reduces_motion: bool,
@@ -71,8 +73,8 @@ impl RunNotes for Browser {
         }
     }
 
-    fn preference(&self, _: &str) -> Option<Arc<str>> {
-        None
+    fn preference(&self, name: &str) -> Option<Arc<str>> {
+        self.preferences.get(name)
     }
 }
 
@@ -83,8 +85,20 @@ impl Platform for Browser {
         self.storage.get(&run.header_key()).map(|_| self.storage.clone())
     }
 
+    fn progress(&self) -> progress::Progress {
+        self.progress.borrow().clone()
+    }
+
     fn update_progress(&self, change: impl FnOnce(&mut progress::Progress)) {
         change(&mut self.progress.borrow_mut());
+    }
+
+    fn set_preference(&self, name: &str, value: &str) {
+        self.preferences.clone().set(name, &value.into()).unwrap();
+    }
+
+    fn is_full_page(&self) -> bool {
+        !self.options.embed
     }
 
     fn remember_attempt(&self, _: &RunId) {}
@@ -207,6 +221,13 @@ impl Tab {
         }
     }
 
+    /// Continues a half-done attempt at the tab's challenge.
+    pub fn continue_attempt(&mut self, attempt: &StoredTask) {
+        let TaskNote::Challenge(card) = attempt.note else { unreachable!() };
+        let loaded = LoadedChallenge { challenge: Challenge::of(&self.script).unwrap(), card };
+        self.launch(attempt.resume_challenge(&Rc::new(loaded)).unwrap());
+    }
+
     pub fn reset(&mut self) {
         let empty = || ScriptStart::new(Rc::default(), None);
         self.launch(self.learning.reset_start().unwrap_or_else(empty).into());
@@ -318,6 +339,7 @@ impl Tab {
                     self.launch(start.replacing(self.session.run().cloned()));
                 }
                 Effect::Warning(text) => self.notices.push(text),
+                Effect::ContinueAttempt(attempt) => self.continue_attempt(&attempt),
                 Effect::RunSlice => self.send(TaskMsg::RunSlice),
                 Effect::Notice(text) => self.notices.push(text.to_string()),
                 // These change only the page around the task.

@@ -1,8 +1,6 @@
 //! The messages of the Learn dialog, and of the card of a lesson, challenge or exam question.
 
 use raftglass_practice::QuestionFilter;
-use raftglass_text::learn::challenges::ChallengeCard;
-use raftglass_text::learn::lessons::Lesson;
 use raftglass_text::search::faq::Question;
 use raftglass_view::learn::course::Step;
 pub use raftglass_view::learn::message::TaskMsg;
@@ -10,24 +8,20 @@ pub use raftglass_view::learn::message::TaskMsg;
 /// A message for the Learn dialog.
 #[derive(Debug)]
 pub enum LearnMsg {
-    /// Opens the first lesson of the course at its beginning.
+    /// Opens the first lesson of the course.
     StartCourse,
     /// Opens the task that is next according to the stored progress.
     ContinueCourse,
-    /// Opens a task of the course. A started lesson is resumed.
+    /// Opens a task of the course, and makes it the position unless it is finished.
     ContinueWith(Step),
-    /// Opens a task of the course at its beginning.
+    /// Opens a task of the course. A half-done one continues.
     OpenStep(Step),
+    /// Discards the place in a task, and opens it at its beginning.
+    StartAgain(Step),
     /// Makes this step the one that *Continue* opens.
     SkipTo(Step),
-    /// Opens a lesson at this step, starting at 1; 0 opens it at its beginning.
-    OpenLesson(&'static Lesson, usize),
     /// Shows the short answer to a frequently asked question.
     ShowAnswer(&'static Question),
-    /// Opens the rules panel, in which the user fills in Figure 2.
-    OpenRules,
-    /// Opens a built-in challenge.
-    OpenChallenge(&'static ChallengeCard),
     /// Starts a series of exam questions.
     Practise(QuestionFilter),
     Print(PrintMsg),

@@ -4,6 +4,7 @@ use crate::page::common::message::Msg;
 use crate::page::common::message::learn::LearnMsg;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::memoized_component::on_click;
+use raftglass_text::learn::challenges::START_AGAIN;
 use raftglass_text::learn::course as course_text;
 use raftglass_text::learn::lessons;
 use raftglass_text::{self as text, write_raft};
@@ -14,6 +15,8 @@ use yew::{Callback, Classes, Html, classes, html};
 /// The inputs for rendering the course.
 pub struct CourseList<'a> {
     pub status: &'a CourseStatus,
+    /// The tasks that have a place to continue at.
+    pub half_done: &'a [Step],
     /// The task that *Continue* opens.
     pub next: Option<Step>,
     /// The task whose script is being fetched.
@@ -124,29 +127,33 @@ impl CourseList<'_> {
         let repeat =
             task.place().is_some_and(|(chapter, _)| self.status.steps_to_repeat(chapter).contains(&task));
         let score = self.status.progress.score(task).unwrap_or_default();
+        let is_half_done = self.half_done.contains(&task);
         let status = match task {
             _ if self.loading == Some(task) => text::FETCHING.to_string(),
             Step::WriteRaft if parts > 0 => {
                 format!("✓ {}", write_raft::results::parts_finished(parts, LabPart::ALL.len()))
             }
+            _ if is_half_done => course_text::HALF_DONE.to_string(),
             _ if repeat => course_text::repeat(score.right, score.of),
             _ if done => done_mark(),
             _ => task.duration(),
         };
-        // The button at the top already resumes the next task.
-        let resume = self.saved_step(task).filter(|_| !is_next);
-        let resume =
-            resume.map(|step| Button::new(lessons::continue_at(step), LearnMsg::ContinueWith(task).into()));
         html! {
             <li>
                 <button type="button" class={row_classes(done, repeat)}
                     aria-current={is_next.then_some("step")} onclick={on_click(self.on, LearnMsg::OpenStep(task).into())}>
                     { row_content(task.number(), task.title(), task.about(), status) }
                 </button>
-                { resume.map(|resume| resume.view(self.on)).unwrap_or_default() }
+                if is_half_done { { start_again_button(task).view(self.on) } }
             </li>
         }
     }
+}
+
+/// Returns the button beside the row of a half-done task.
+pub fn start_again_button(task: Step) -> Button {
+    let button = Button::new(START_AGAIN, LearnMsg::StartAgain(task).into());
+    Button { name: format!("{START_AGAIN}: {}", task.title()).into(), ..button }
 }
 
 fn row_classes(done: bool, repeat: bool) -> Classes {

@@ -10,6 +10,7 @@ use crate::page::learn::next_task::{record_answer, record_series};
 use raftglass_input::half_width;
 use raftglass_practice::{Answer, Answers, Question, Series};
 use raftglass_script::script::{PlayerState, ScriptPlayer};
+use raftglass_view::learn::half_done;
 use raftglass_view::learn::platform::RunNotes as _;
 use raftglass_view::learn::score::Score;
 use raftglass_view::learn::script_start::PosedQuestion;
@@ -157,6 +158,7 @@ impl QuestionTask {
             | TaskMsg::Hint
             | TaskMsg::Press(_)
             | TaskMsg::ReplayCorrectly
+            | TaskMsg::Resume
             | TaskMsg::Restart
             | TaskMsg::StartAgain
             | TaskMsg::OpenPreviousRun
@@ -176,6 +178,7 @@ impl QuestionTask {
         // A question about a trace cannot be generated again from its name.
         if let Some(id) = run.session.run().filter(|_| traced.is_empty()) {
             Browser.save_task(id, &TaskNote::Questions(self.series.clone(), *length));
+            half_done::record_work(&Browser, id);
         }
         self.view.score = Score::of_series(&self.series, *length);
         if let Some(score) = &self.view.score

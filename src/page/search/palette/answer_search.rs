@@ -12,6 +12,7 @@ use crate::page::learn::{card_focus, script_loading};
 use raftglass_script::script::CompletionContext;
 use raftglass_sim::{Setup, World};
 use raftglass_text::search::faq::{Question, SHORT_ANSWERS};
+use raftglass_view::learn::course::Step;
 use raftglass_view::learn::lesson_bookmark::Bookmark;
 use std::rc::Rc;
 use yew::{Callback, Component, Context, Html, NodeRef, Properties, html};
@@ -58,9 +59,9 @@ impl Component for AnswerSearch {
             ToolMsg::Lessons(LessonsMsg::Learn(LearnMsg::ShowAnswer(question))) => {
                 self.answer = Some(question)
             }
-            ToolMsg::Lessons(LessonsMsg::Learn(LearnMsg::OpenLesson(lesson, step))) => {
+            ToolMsg::Lessons(LessonsMsg::Learn(LearnMsg::OpenStep(Step::Lesson(lesson)))) => {
                 on.emit(Msg::Dialog(None));
-                on.emit(script_loading::open_lesson(Bookmark::at(lesson, step), None).into());
+                on.emit(script_loading::open_lesson(Bookmark::at(lesson, 0), None).into());
             }
             _ => {}
         }

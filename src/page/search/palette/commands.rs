@@ -24,6 +24,7 @@ use raftglass_text::write_raft::WRITE_RAFT;
 use raftglass_text::{Label, Language};
 use raftglass_view::common::keys::Command;
 use raftglass_view::embedding::presenter_keys::Press;
+use raftglass_view::learn::course::Step;
 use raftglass_view::search::palette::CommandName;
 use raftglass_view::stage::actions;
 
@@ -51,8 +52,10 @@ fn learn(name_info: impl Into<CommandName>, msg: LearnMsg) -> PageCommand {
 
 /// Returns the commands that show a short answer and, with `has_lessons`, those that open a lesson.
 pub fn lessons_and_answers(has_lessons: bool) -> Vec<PageCommand> {
-    let lessons =
-        LESSONS.iter().filter(|_| has_lessons).map(|lesson| learn(lesson, LearnMsg::OpenLesson(lesson, 0)));
+    let lessons = LESSONS
+        .iter()
+        .filter(|_| has_lessons)
+        .map(|lesson| learn(lesson, LearnMsg::OpenStep(Step::Lesson(lesson))));
     lessons.chain(QUESTIONS.iter().map(|question| learn(question, LearnMsg::ShowAnswer(question)))).collect()
 }
 

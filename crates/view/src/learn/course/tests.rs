@@ -82,15 +82,15 @@ fn a_challenge_outside_the_current_chapter_does_not_move_the_position() {
 }
 
 #[test]
-fn a_second_attempt_takes_the_place_only_with_a_new_answer() {
+fn a_second_attempt_takes_the_place_only_by_passing_it() {
     let mut progress = Progress::read("at-figure-8 place-figure-8@5-1-0-0");
     let mark = |text| Bookmark::read(text).expect("a bookmark");
     progress.work_on_lesson(mark("figure-8@2-0-0-0"));
     progress.open_lesson(mark("figure-8@4-2-0-0"));
     progress.work_on_lesson(mark("figure-8@4-2-0-0"));
     assert_eq!(progress.left_at(lesson("figure-8")), Some(&mark("figure-8@5-1-0-0")));
-    progress.answer_in_lesson(mark("figure-8@4-2-0-0"));
-    assert_eq!(progress.left_at(lesson("figure-8")), Some(&mark("figure-8@4-2-0-0")));
+    progress.work_on_lesson(mark("figure-8@6-2-0-0"));
+    assert_eq!(progress.left_at(lesson("figure-8")), Some(&mark("figure-8@6-2-0-0")));
 }
 
 #[test]

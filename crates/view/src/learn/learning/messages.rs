@@ -24,6 +24,8 @@ impl Learning {
         }
         let figure = self.loaded_figure();
         match (msg, &mut self.task) {
+            (TaskMsg::Resume, _) => return self.continue_at_place(run),
+            (TaskMsg::Restart, _) if self.offer.is_some() => return self.discard_place(run),
             (TaskMsg::Press(index), _) if let Some(figure) = &figure => {
                 return self.press(run, figure, *index);
             }

@@ -98,7 +98,7 @@ pub(super) fn save_answer(
     *answers.get_mut(question_lines(lines).position(|line| line == question + 1)?)? = choice;
     if let Some(mark) = player.bookmark() {
         platform.update_progress(|progress| {
-            progress.answer_in_lesson(Bookmark { answers: answers.clone(), ..mark })
+            progress.work_on_lesson(Bookmark { answers: answers.clone(), ..mark })
         });
     }
     let run = run.filter(|run| platform.open_task(run).is_some())?;

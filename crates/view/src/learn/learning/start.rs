@@ -1,6 +1,6 @@
 //! Starts the script or task of a run that has just opened, and stores it with the run.
 
-use super::{Learning, OpenTask};
+use super::{Learning, Offer, OpenTask};
 use crate::learn::challenge::ChallengeTask;
 use crate::learn::mode::{Look, Resume, has_single_run};
 use crate::learn::platform::Platform;
@@ -84,6 +84,7 @@ impl Learning {
         self.start = Some((**start).clone());
         self.is_start_saved = false;
         run.session.run().into_iter().for_each(|id| self.save_script(run.platform, id));
+        self.offer = Offer::at_start(run, start);
         match &start.task {
             _ if start.in_new_branch => self.branch_start = BranchStart::Waiting(start.clone()),
             Some(Task::Challenge(loaded)) if *run.session.open_result() != OpenResult::New => {

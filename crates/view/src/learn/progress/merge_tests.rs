@@ -30,7 +30,7 @@ impl Student {
             let progress = &mut status.progress;
             match self.below(12) {
                 0 | 1 => progress.work_on_lesson(mark),
-                2 => progress.answer_in_lesson(mark),
+                2 => progress.discard_place(lesson),
                 3 => progress.open_lesson(mark),
                 4 => {
                     progress.record_score(lesson, self.below(3), 2);
