@@ -154,7 +154,7 @@ fn content_view(step: &StepView, on: &Callback<Msg>) -> Html {
                 <p class="question">{ question }</p>
                 if !answers.is_empty() {
                     <ul class="choices" aria-label={text::ANSWERS}>
-                        { for answers.iter().enumerate().map(|answer| answer_button(answer, step.revisited, on)) }
+                        { for answers.iter().enumerate().map(|answer| answer_button(answer, step, on)) }
                     </ul>
                 }
             </>
@@ -188,12 +188,13 @@ fn content_view(step: &StepView, on: &Callback<Msg>) -> Html {
 
 fn answer_button(
     (position, (line, text)): (usize, &(usize, String)),
-    revisited: bool,
+    step: &StepView,
     on: &Callback<Msg>,
 ) -> Html {
     html! {
         <li key={*line}>
-            <button type="button" disabled={revisited} onclick={on_click(on, TaskMsg::Choose(*line).into())}>
+            <button type="button" disabled={step.revisited} aria-pressed={(step.chosen == Some(*line)).then_some("true")}
+                onclick={on_click(on, TaskMsg::Choose(*line).into())}>
                 { digit_key(position) }{ text }
             </button>
         </li>

@@ -57,9 +57,7 @@ export async function press(page, name) {
  * @param {string | RegExp} name an exact title in the course, or a pattern in the other tabs
  */
 async function learn(page, tab, name) {
-  // A challenge has the button only with the panels.
-  if (await page.locator(".page.challenge:not(.with-panels):visible").count()) await command(page, "Learn");
-  else await page.getByRole("button", { name: "Learn", exact: true }).click();
+  await page.getByRole("button", { name: "Learn", exact: true }).click();
   const dialog = page.getByRole("dialog", { name: "Learn" });
   await dialog.getByRole("button", { name: tab, exact: true }).click();
   await dialog.getByRole("button", { name: tab, exact: true, pressed: true }).waitFor();

@@ -41,6 +41,8 @@ pub struct StepView {
     pub has_previous: bool,
     /// Whether the reader has gone back to this step, which disables its answers.
     pub revisited: bool,
+    /// The line of the answer that the reader has chosen to the step's question.
+    pub chosen: Option<usize>,
     /// Whether the reader has changed the run, so that it has left the script's path.
     pub diverged: bool,
     pub between_steps: bool,

@@ -22,6 +22,16 @@ pub fn press_back(tab: &mut Tab) -> Verdict {
     check(self::marks(tab) == marks && tab.events.len() == events, "Back changes an answer or the score")?;
     check(after.revisited && !after.is_earlier && !tab.playing, "Back does not stop at a step's moment")?;
 
+    if let (StepContent::Question { answers, .. }, Some((choices, _))) = (&after.content, &marks)
+        && let Some(chosen) = after.chosen
+    {
+        let number = answers.iter().position(|(line, _)| *line == chosen).map(|index| index + 1);
+        check(
+            number.is_some_and(|number| choices.contains(&number)),
+            "Back shows an answer that was not chosen",
+        )?;
+    }
+
     // On the way to the next step, the card still has the text of the step that *Back* returns to.
     let keeps_text = !before.revisited && (is_running || before.content.is_final());
     check(after.line < before.line || keeps_text && after.line == before.line, "Back does not go back")?;
@@ -48,7 +58,7 @@ struct Screen {
 }
 
 fn screen(tab: &Tab) -> Screen {
-    let card = StepView { revisited: false, ..card(tab) };
+    let card = StepView { revisited: false, chosen: None, ..card(tab) };
     Screen { card, time: tab.world().now(), cluster: tab.world().digest() }
 }
 

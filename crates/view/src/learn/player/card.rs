@@ -25,6 +25,9 @@ impl Player {
         if step.solution.is_some() {
             step.solution = Some(self.solution(self.lines_done_at(&here)));
         }
+        if let StepContent::Question { answers, .. } = &step.content {
+            step.chosen = answers.iter().map(|(line, _)| *line).find(|line| self.has_chosen(*line));
+        }
         step.diverged = self.has_diverged();
         // These texts describe no single moment.
         let is_timeless =

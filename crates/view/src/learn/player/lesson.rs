@@ -242,6 +242,12 @@ impl Player {
         question_lines(self.script_player.lines()).map(choice).collect()
     }
 
+    /// Returns whether the reader has chosen the answer on this line.
+    pub(super) fn has_chosen(&self, line: usize) -> bool {
+        let (question, choice) = locate_answer(self.script_player.lines(), line);
+        self.lesson_state.answers_given.get(&(question + 1)).is_some_and(|(given, _)| *given == choice)
+    }
+
     /// Returns the score once the last question is answered or the script is done. Returns `None` if no
     /// question was answered.
     pub fn score(&self) -> Option<Score> {
