@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openPage } from "../page/harness/open.mjs";
+import { soon } from "../page/harness/soon.mjs";
 import { shows } from "../page/harness/tasks.mjs";
 import { text } from "./harness/outcome.mjs";
 import { openStored } from "./harness/stored.mjs";
@@ -16,7 +17,8 @@ async function status(page) {
   await dialog.getByText("Continue on another device").click();
   const words = new URL(await dialog.getByRole("textbox").inputValue()).hash.split(/[=.]/);
   const next = (await dialog.locator("button.main").innerText()).replace(/\s+/g, " ");
-  return [next, ...words.filter((word) => /^(again|place|answered)-/.test(word)).map((word) => word.replace(/-[01]{5}$/, ""))];
+  const totals = words.map((word) => word.split("~")).filter(({ length }) => length === 4).map(([kind, , , total]) => `answered-${kind}-${total}`);
+  return [next, ...words.filter((word) => /^(again|place)-/.test(word)), ...totals];
 }
 
 const AS_STORED = [
@@ -36,8 +38,9 @@ test("the work in release 0.9.1 counts, and the other places stay", async (t) =>
   const { page } = await openStored(t, { ...local, ...written }, "?learn");
   assert.deepEqual(await status(page), [
     "Continue at step 2 1.3 Timeouts and latency",
-    "again-first-election@2-0-0", "place-no-op@2-0-0", "place-split-vote@4-1-0", "place-timing@2-0-0", "answered-committed-7",
+    "again-first-election@2-0-0", "place-no-op@2-0-0", "place-split-vote@4-1-0", "place-timing@2-0-0", "answered-committed-6",
   ]);
+  assert.match(await page.getByRole("dialog", { name: "Learn" }).getByRole("textbox").inputValue(), /\.committed~1~11100~/);
 });
 
 test("a lesson that release 0.9.1 has only opened does not move Continue", async (t) => {
@@ -48,5 +51,5 @@ test("a lesson that release 0.9.1 has only opened does not move Continue", async
 test("a new tab has the editor's script", async (t) => {
   const { page } = await openStored(t, { ...local, ...written }, "?panels=script&paused");
   await page.locator(".views").getByRole("button", { name: "Script", exact: true }).click();
-  assert.equal(await page.getByRole("textbox", { name: "Script" }).inputValue(), "elect S2\ncrash S2");
+  await soon(() => page.getByRole("textbox", { name: "Script" }).inputValue(), "elect S2\ncrash S2");
 });

@@ -127,7 +127,7 @@ test("what was done comes along in a link", async (t) => {
   await list.getByRole("alert").getByText("The end of this link is missing").waitFor();
   await list.getByText("Continue on another device").click();
   const link = await list.getByRole("textbox", { name: "Continue on another device" }).inputValue();
-  assert.equal(new URL(link).hash, "#learned=split-vote.elect-s3*4");
+  assert.equal(new URL(link).hash, "#learned=v1.split-vote.elect-s3*4.end");
   assert.deepEqual(await violations(page), []);
   // Here more was done, and with fewer actions: that stays.
   await page.goto("about:blank");

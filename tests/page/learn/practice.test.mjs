@@ -141,7 +141,7 @@ for (const [chapter, stored, lessons] of [
       await button(page, number < 3 ? "Next question" : "Show the result").click();
     }
     assert.ok(kinds.size > 1);
-    const progress = await page.evaluate(() => localStorage.getItem("raftglass/preference/lessons"));
+    const progress = await page.evaluate(() => localStorage.getItem("raftglass/preference/progress-1"));
     assert.match(progress, new RegExp(`score-questions-${stored}-\\d-3`));
   });
 }
