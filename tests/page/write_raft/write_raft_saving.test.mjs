@@ -183,7 +183,11 @@ test("a full storage is reported at once and until there is room, with the file 
   const [download] = await Promise.all([page.waitForEvent("download"), failure.getByRole("button", { name: "Save as file" }).click()]);
   assert.deepEqual([download.suggestedFilename(), await readFile(await download.path(), "utf8")], ["my_raft.js", `${MINE}${more}!`]);
 
-  const second = await another();
+  // Only the backup in IndexedDB has the text.
+  const recovering = await another();
+  await soon(() => recovering.text(), `${MINE}${more}!`);
+  await recovering.page.close();
+  const second = await another(() => Object.defineProperty(window, "indexedDB", { value: undefined }));
   assert.equal(await second.text(), MINE);
   await removeFiller(second.page);
   await failure.waitFor({ state: "detached" });

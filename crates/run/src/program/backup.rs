@@ -3,7 +3,7 @@
 //!
 //! A backup is the time of the edit in hexadecimal, a line break, and the text.
 
-use super::{Origin, Program, Reason, is_blank, versions};
+use super::{Origin, Program, Reason, is_blank, removed_bytes, versions};
 
 impl Program {
     /// Returns a backup of the text, if it was typed in this tab.
@@ -13,7 +13,7 @@ impl Program {
         is_saved_here.then(|| format!("{:x}\n{}", self.now, self.text))
     }
 
-    /// Keeps the text of a backup as a version. It becomes the current text if it is newer than the stored one, and
+    /// Keeps the text of a backup as a version, unless one contains it. It becomes the current text if it is newer than the stored one, and
     /// nothing has been typed since this tab opened.
     pub fn recover(&mut self, backup: &str, now: u64) {
         let Some((time, text)) = backup.split_once('\n') else { return };
@@ -28,7 +28,8 @@ impl Program {
         let is_newer = stored.is_none_or(|version| version.time < time);
         if is_newer && !self.is_changed {
             self.replace(text, Reason::Restore, now);
-        } else {
+        } else if versions.iter().all(|version| removed_bytes(text, &version.text) > 0) {
+            // A reload can cancel the last writes of the backup, which then only lacks the last keystrokes.
             self.store_copy(&text.into());
         }
     }
