@@ -105,7 +105,7 @@ test("a link of release 0.2.0 counts, and a new one also carries the position an
   await learn(page).getByText("Continue on another device").click();
   const { hash } = new URL(await learn(page).getByRole("textbox").inputValue());
 
-  const other = await openCluster(t, { query: `?learn${hash}.wrote-rules` });
+  const other = await openCluster(t, { query: `?learn${hash.replace(/end$/, "wrote-rules.end")}` });
   await learn(other.page).getByText("5 of 30 done").waitFor();
   await continues(other.page, "Continue 3.3 Figure 8 (e): safe after all");
 });
