@@ -118,7 +118,7 @@ const reopenScene = (name, fileName) => (seconds) => async (page, url) => {
 /** @type {(query: string, list: string) => Scene} */
 const gradeScene = (query, list) => dropScene("list.csv", list, SHOWN.grades, `?paused&${query}`);
 
-/** @type {(page: Page) => Promise<unknown>} */
+/** @type {(page: Page) => Promise<void>} */
 async function chooseAnimation(page) {
   await page.locator("dialog").getByText("Animation", { exact: true }).click();
   await page.waitForFunction(() => document.querySelector("dialog img:not(.on-paper)")?.clientWidth, null, { polling: 50 });
