@@ -70,7 +70,8 @@ async function emitProgram() {
   execFileSync(process.execPath, ["tools/site/licences.mjs", isSplit ? "split" : "page", join(site, "LICENSES.txt")]);
   const texts = [...packages].sort().map((folder) => {
     const { name, version, license } = JSON.parse(read(folder, "package.json"));
-    return `${"-".repeat(80)}\n${name} ${version}: ${license}\n${"-".repeat(80)}\n\n${read(folder, "LICENSE").trim()}\n`;
+    const [file] = fs.globSync("LICEN[CS]E", { cwd: folder });
+    return `${"-".repeat(80)}\n${name} ${version}: ${license}\n${"-".repeat(80)}\n\n${read(folder, file).trim()}\n`;
   });
   fs.appendFileSync(join(site, "LICENSES.txt"), `\nThe editors and the interpreter of "Write Raft" contain these packages:\n\n${texts.join("\n")}`);
 }
