@@ -19,7 +19,12 @@ fn accepts_script_in_any_encoding_and_format() {
     let plain = run(SCRIPT);
     let output = "lesson.raft:7: ok: S1 stopped\nlesson.raft: ok: 1 of 1 expectations met\n";
     assert_eq!(plain, CliOutput { output: output.to_owned(), errors: String::new(), status: Some(0) });
-    let latin: Vec<u8> = SCRIPT.chars().map(|letter| u8::try_from(letter).expect("Western")).collect();
+    let in_latin = |text: &str| -> Vec<u8> {
+        text.chars().map(|letter| u8::try_from(letter).expect("Western")).collect()
+    };
+    let refused = run(in_latin(SCRIPT));
+    assert!(refused.errors.contains("not in UTF-8, and line 1 cannot"), "the title is accepted: {refused:?}");
+    let latin = in_latin(&format!("{}// ü\n", SCRIPT.replace(|letter: char| !letter.is_ascii(), "")));
     for (variant, bytes) in [
         ("with a byte order mark", format!("\u{feff}{SCRIPT}").into_bytes()),
         ("with the line ends of Windows", SCRIPT.replace('\n', "\r\n").into_bytes()),
