@@ -38,6 +38,7 @@ use super::mirror::Rewritten;
 use super::session::Session;
 use raftglass_node::store::Storage;
 use raftglass_sim::{BranchId, History, Place, Record, World};
+use std::ops::Range;
 use undo::UndoStep;
 
 /// The history of the open run, with operations to seek in time, branch, undo and redo.
@@ -50,6 +51,8 @@ pub struct Travel {
     /// The branch most recently created by undo, redo or `return_to`, and its starting position. Cleared by
     /// any new action.
     undo_branch: Option<(BranchId, Place)>,
+    /// The numbers of the actions that one undo takes back together, and their branch.
+    joined_actions: Option<(BranchId, Range<usize>)>,
     /// Number of actions in the live world when it was last checked.
     known_actions: usize,
     jumps: u64,
@@ -79,6 +82,7 @@ impl Travel {
             viewed,
             redo_stack: Vec::new(),
             undo_branch: None,
+            joined_actions: None,
             known_actions,
             jumps: 0,
             saved_branches: Vec::new(),

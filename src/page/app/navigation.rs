@@ -42,6 +42,8 @@ pub(super) struct Navigation {
     pub(super) own_run: Option<RunId>,
     /// The run that the history entry named when the open run was opened.
     entry_run: Option<RunId>,
+    /// The link that the URL had at that time.
+    entry_link: Option<String>,
     _history_listener: Option<EventListener>,
 }
 
@@ -53,7 +55,7 @@ impl Navigation {
         });
         let entry_run = browser::last_run_of_tab();
         let own_run = entry_run.as_ref().and_then(|run| RunId::new(&browser::run_note(run, OWN_RUN_KEY)?));
-        Navigation { in_task: false, own_run, entry_run, _history_listener: listener }
+        Navigation { in_task: false, own_run, entry_run, entry_link: None, _history_listener: listener }
     }
 
     /// Returns whether the history entry named `run` before it was opened, as it does after a reload.
@@ -66,6 +68,7 @@ impl Navigation {
     pub(super) fn on_opened(&mut self, run: Option<&RunId>, starts_task: bool) {
         self.in_task = starts_task || run.is_some_and(task_runs::is_task_run);
         self.entry_run = browser::last_run_of_tab();
+        self.entry_link = url::run_fragment();
         match (run, &self.own_run) {
             (Some(run), _) if !self.in_task => self.own_run = Some(run.clone()),
             (Some(run), Some(own_run)) => browser::set_run_note(run, OWN_RUN_KEY, &own_run.to_string()),
@@ -111,6 +114,13 @@ impl App {
     pub(super) fn follow_url(&mut self, ctx: &Context<App>) {
         let script = self.options.script.take();
         self.read_url();
+        // Following the open link again clears the entry's state.
+        if let Some(run) = &self.navigation.entry_run
+            && browser::last_run_of_tab().is_none()
+            && url::run_fragment().is_some_and(|link| Some(link) == self.navigation.entry_link)
+        {
+            set_entry(with_fragment(url::edited(&[], None)), false, Some(run.to_string().into()));
+        }
         let entry_run = browser::last_run_of_tab();
         let is_other_run = entry_run.is_some()
             && entry_run.as_ref() != self.run.as_ref().and_then(|run| run.id())

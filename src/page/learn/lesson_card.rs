@@ -40,10 +40,12 @@ pub fn card(step: &StepView, on: &Callback<Msg>) -> Card {
         </>
     };
     let button = |label, msg: TaskMsg| Button::new(label, msg.into()).view(on);
+    // On a phone, the longer label does not fit beside Pause and the next lesson.
+    let way_back = if step.plays_on { lessons::BACK } else { lessons::RETURN };
     let buttons = html! {
         <>
             if step.offers_replay { { button(text::FROM_THE_BEGINNING, TaskMsg::Restart) } }
-            if step.diverged { { Button { class: "back", ..Button::new(lessons::RETURN, TaskMsg::ReturnToScript.into()) }.view(on) } }
+            if step.diverged { { Button { class: "back", ..Button::new(way_back, TaskMsg::ReturnToScript.into()) }.view(on) } }
             if step.has_previous && !step.diverged { { Button { class: "back", ..Button::new(lessons::BACK, TaskMsg::Back.into()) }.view(on) } }
             { next_buttons(step, on) }
             if step.solution.is_some() { { button(challenges::BACK_TO_ATTEMPT, TaskMsg::OpenPreviousRun) } }

@@ -15,9 +15,11 @@ use raftglass_script::script::Script;
 use raftglass_sim::{Micros, Setup, Span, World};
 use raftglass_text::learn::challenges::ChallengeCard;
 use raftglass_view::learn::half_done;
+use raftglass_view::learn::platform::RunNotes as _;
 use raftglass_view::learn::resumption::StoredTask;
 use raftglass_view::learn::script_start::{Launch, ScriptStart};
 use raftglass_view::learn::task::TaskNote;
+use raftglass_view::share::run_name::COPY_KEY;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
@@ -54,6 +56,7 @@ async fn copy_if_open_elsewhere(run: &RunId) -> Option<StoredTask> {
     let copy = new_task_run_id();
     // In a full storage, the page instead waits for the other tab.
     duplicate(&mut storage, run, &copy).ok()?;
+    Browser.set_note(&copy, COPY_KEY, "1");
     half_done::set_attempt(&Browser, &copy);
     StoredTask::of(&Browser, &copy)
 }

@@ -116,8 +116,10 @@ impl Timeline {
 
     pub(super) fn undo(&mut self, run: &mut RunState) {
         let Some(travel) = self.access.travel_mut() else { return };
-        let action =
-            run.session.world().record().actions().last().map(|last| text::action_name(&last.action));
+        let undone = travel
+            .action_to_undo(run.session)
+            .and_then(|number| run.session.world().record().actions().get(number));
+        let action = undone.map(|undone| text::action_name(&undone.action));
         let (Some(switch), Some(action)) = (travel.undo(run.session), action) else { return };
         let parent = self.branches_changed(run, Some(switch));
         let Some(travel) = self.access.travel() else { return };

@@ -100,7 +100,11 @@ export async function openPlaces(page, name = "Navigation and branches") {
 /** Chooses a language in the page's head, by its tag. */
 export async function speak(page, tag) {
   const menu = page.locator(".language select:visible");
+  // A challenge has the menu only with the panels.
+  const isHidden = await page.locator(".challenge:not(.with-panels) .learn-button:visible").count() > 0;
+  if (isHidden) await page.locator(".inspect").click();
   // As a pointer or the Tab key does before.
   await menu.focus();
   await menu.selectOption(tag);
+  if (isHidden) await page.locator(".inspect").click();
 }

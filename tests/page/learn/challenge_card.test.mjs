@@ -52,11 +52,9 @@ for (const [device, context] of Object.entries({ phone: PHONE, laptop: LAPTOP })
     const task = await paragraphs(page);
     await solve(page, ["disconnect S1", "timeout S5"]);
     assert.match(String(await paragraphs(page)), /^One solution: S1 was cut off, .* so it cannot commit anything \(§5\.2\)\.$/);
-    await page.locator(".inspect").click();
     await speak(page, "zh-Hans");
     await soon(async () => String(await paragraphs(page)), /^一种解法： S1 被断开/, passing(page));
     await speak(page, "en");
-    await page.locator(".inspect").click();
     await card(page).locator(".lesson-says").focus();
     await page.keyboard.press("Control+z");
     await soon(() => paragraphs(page), task, passing(page));

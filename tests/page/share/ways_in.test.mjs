@@ -6,13 +6,13 @@ import { test } from "node:test";
 import { settled } from "../harness/activity.mjs";
 import { Cluster } from "../harness/cluster.mjs";
 import { dropFile } from "../harness/drop.mjs";
-import { advanceUntil, passing } from "../harness/frames.mjs";
+import { advance, advanceUntil, passing } from "../harness/frames.mjs";
 import { hostPage, openAt } from "../harness/host.mjs";
 import { bootState } from "../harness/open.mjs";
 import { serve } from "../harness/server.mjs";
 import { chooseOwnRun, linkField, openShare } from "../harness/share.mjs";
 import { offlineProfile, savePage } from "../harness/single-file.mjs";
-import { soon } from "../harness/soon.mjs";
+import { PATIENCE, soon, until } from "../harness/soon.mjs";
 import { card, press, shows } from "../harness/tasks.mjs";
 
 const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
@@ -152,6 +152,23 @@ test("a lesson's faults end when its reader plays on or acts, but not when its h
   await soon(() => stopped(app), [], passing(app));
 });
 
+test("on a phone, playing on from the last step keeps its buttons in one row", async (t) => {
+  const page = await site(t, "")("?lesson=split-vote&speed=10");
+  await page.setViewportSize({ width: 390, height: 664 });
+  const next = card(page).getByRole("button", { name: /^Next lesson/ });
+  await until(() => next.isVisible(), Boolean, "the last step", PATIENCE, async () => {
+    await page.keyboard.press("PageDown");
+    await advance(page);
+  });
+  const height = await page.evaluate(() => document.documentElement.scrollHeight);
+  await new Cluster(page).play();
+  await advanceUntil(card(page).locator(".earlier-mark"));
+  await settled(page);
+  const [back, forward] = await Promise.all([card(page).getByRole("button", { name: "Back", exact: true }).boundingBox(), next.boundingBox()]);
+  assert.ok(forward.y < back.y + back.height && back.y < forward.y + forward.height, "the buttons wrap");
+  assert.ok(await page.evaluate(() => document.documentElement.scrollHeight) <= height, "the page grows");
+});
+
 test("a reload keeps the answer in a shared task, and in a shared run of it", async (t) => {
   const open = site(t, QUIZ);
   const sender = await dropped(open, QUIZ);
@@ -162,6 +179,8 @@ test("a reload keeps the answer in a shared task, and in a shared run of it", as
     if (attempt) await page.locator(".arrived").waitFor();
     const { digest } = await answerQuiz(page);
     await page.locator(".arrived").waitFor({ state: "detached" });
+    // A bookmark of the open link.
+    if (!attempt) await page.goto(page.url());
     await page.reload();
     assert.equal((await screen(page, "Three of five")).digest, digest);
     await shows(page, "0 of 1 question");

@@ -53,13 +53,21 @@ pub fn script_from_file(bytes: &[u8]) -> Result<Script, ShareError> {
         return Err(ShareError::TooLarge);
     }
     let text = typed::decode(bytes)?;
-    // A record has its durations in microseconds, without a unit.
-    if script::parse(&script::strip_paste_artifacts(&text)).is_ok() {
-        return Script::parse(&text).map_err(ShareError::Script);
-    }
-    let script = Script::parse_typed(&text).map_err(ShareError::Script)?;
+    let script = match Script::parse_typed(&text) {
+        Ok(script) => script,
+        // A record has its durations in microseconds, without a unit.
+        Err(errors) => Script::parse(&text).ok().filter(is_record).ok_or(ShareError::Script(errors))?,
+    };
     check_title(&script, bytes)?;
     Ok(script)
+}
+
+/// Returns whether a script has only actions at recorded positions.
+fn is_record(script: &Script) -> bool {
+    let is_recorded = |line: &Line| matches!(line, Line::Step { place: Some(_), .. });
+    let is_other_part = |line: &Line| matches!(line, Line::Empty | Line::Comment(_) | Line::Setup(_));
+    script.lines.iter().any(is_recorded)
+        && script.lines.iter().all(|line| is_recorded(line) || is_other_part(line))
 }
 
 /// Fails if the title has undecodable bytes. Other comments may have them, since readers never see those.

@@ -292,7 +292,8 @@ impl Learning {
     /// Returns whether the task decides the pace. Otherwise the narration does.
     pub fn sets_pace(&self) -> bool {
         let only_offers_replay = self.offers_replay && self.player.is_none();
-        self.has_text() && !only_offers_replay && !self.is_on_detour()
+        let plays_on = self.step.as_ref().is_some_and(|step| step.plays_on);
+        self.has_text() && !only_offers_replay && (plays_on || !self.is_on_detour())
     }
 
     fn is_on_detour(&self) -> bool {

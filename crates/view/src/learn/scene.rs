@@ -210,7 +210,10 @@ impl Scene {
         let paragraph = last + 1 - lines[..=last].iter().rev().take_while(is_note).count()..last + 1;
         let is_same_moment = !lines[last..].iter().any(Line::changes_cluster);
         let text = if is_same_moment { prose(lines, &paragraph) } else { String::new() };
-        Scene::with_highlights(lines, paragraph.start.min(last), &text, false, world)
+        let mut scene = Scene::with_highlights(lines, paragraph.start.min(last), &text, false, world);
+        // The latest decision may be another one by now.
+        scene.details.retain(|detail| is_same_moment || *detail != Detail::Reason);
+        scene
     }
 
     /// Returns the CSS classes of the page.

@@ -45,6 +45,8 @@ pub struct StepView {
     pub chosen: Option<usize>,
     /// Whether the reader has changed the run, so that it has left the script's path.
     pub diverged: bool,
+    /// Whether the run has left that path only by playing on from the last step.
+    pub plays_on: bool,
     pub between_steps: bool,
     /// Whether the text describes another moment than the displayed one.
     pub is_earlier: bool,

@@ -86,6 +86,13 @@ impl<P: Platform> TaskRun<'_, P> {
         }
     }
 
+    /// Makes one *Undo* take back all actions from number `first` on.
+    pub(super) fn join_actions(&mut self, first: usize) {
+        if let Some(travel) = &mut self.travel {
+            travel.join_actions(self.session, first);
+        }
+    }
+
     pub(super) fn go_to_present(&mut self) {
         if let Some(travel) = &mut self.travel {
             travel.to_head(self.session);

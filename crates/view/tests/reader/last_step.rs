@@ -79,6 +79,8 @@ fn an_action_applies_first_and_outlasts_the_faults() {
         tab.play(30);
         assert_eq!(faults(&tab), expected, "{action:?}");
         assert!(oracle::can_commit(tab.world()));
+        let undone = tab.navigate(|travel, session| travel.action_to_undo(session)).unwrap();
+        assert_eq!(tab.world().record().actions().get(undone).unwrap().action, action);
         tab.navigate(|travel, session| travel.undo(session));
         assert!(is_as_left(&tab), "one undo does not end the detour of {action:?}");
     }

@@ -35,7 +35,7 @@ impl Learning {
         }
         scene.title = self.step.as_ref().and_then(|step| step.title.clone());
         scene.phase = match &self.step {
-            Some(step) if step.diverged => Phase::Detour,
+            Some(step) if step.diverged && !step.plays_on => Phase::Detour,
             Some(step) if step.between_steps => Phase::Transition(player.paused_after),
             Some(step) if !step.content.is_final() => Phase::Step,
             _ => Phase::Free,

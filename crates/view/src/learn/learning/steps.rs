@@ -18,6 +18,9 @@ impl Learning {
         let player = self.player.as_ref().filter(|_| self.has_steps())?;
         match press {
             Press::Next if !player.is_over() || self.step.as_ref()?.revisited => Some(TaskMsg::Continue),
+            Press::Back if self.step.as_ref().is_some_and(|step| step.plays_on) => {
+                Some(TaskMsg::ReturnToScript)
+            }
             Press::Back if player.has_previous_step() => Some(TaskMsg::Back),
             _ => None,
         }

@@ -29,6 +29,7 @@ impl Player {
             step.chosen = answers.iter().map(|(line, _)| *line).find(|line| self.has_chosen(*line));
         }
         step.diverged = self.has_diverged();
+        step.plays_on = self.is_on_detour() && self.played_on_from().is_some();
         // These texts describe no single moment.
         let is_timeless =
             matches!(step.content, StepContent::Empty | StepContent::Guessed { .. } | StepContent::Stopped)

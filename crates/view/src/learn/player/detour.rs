@@ -84,7 +84,8 @@ impl Player {
         if let Some(Departure::RecoveryPrepared(start)) = &self.departure
             && run.session.world().record().actions().len() > start.actions.len()
         {
-            self.departure = Some(Departure::Detour(self.end_faults_after_action(run)));
+            self.end_faults_after_action(run, start.actions.len());
+            self.departure = Some(Departure::Detour(start.clone()));
         }
         let here = Position::of(run.session.world());
         let is_past = run.session.is_past();

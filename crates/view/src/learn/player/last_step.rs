@@ -42,6 +42,7 @@ impl Player {
             let later = self.actions_after_end(run.session.world());
             run.act_all(run.session.world().normal_timers());
             self.end_faults(run, later);
+            run.join_actions(self.position.actions.len());
         }
         self.departure = Some(Departure::PlayingOn(Position::of(run.session.world())));
         self.relation = Relation::OnDetour;
@@ -55,13 +56,10 @@ impl Player {
         }
     }
 
-    /// Ends the faults after the reader's first action at the last step. Returns the position to which one *Undo* leads,
-    /// which ends the detour.
-    pub(super) fn end_faults_after_action(&self, run: &mut TaskRun<impl Platform>) -> Position {
+    /// Ends the faults after the reader's first action at the last step, which has the number `action`.
+    pub(super) fn end_faults_after_action(&self, run: &mut TaskRun<impl Platform>, action: usize) {
         self.end_faults(run, self.actions_after_end(run.session.world()));
-        let mut undone = Position::of(run.session.world());
-        undone.actions = undone.actions.first(undone.actions.len() - 1);
-        undone
+        run.join_actions(action);
     }
 
     fn actions_after_end(&self, world: &World) -> Vec<Action> {
