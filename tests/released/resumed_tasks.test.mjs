@@ -44,7 +44,7 @@ test("a dropped lesson resumes with its script, step and answer", async (t) => {
 
 test("a lesson whose record has the recovery of 0.10.0 resumes at its last step, and keeps both branches", async (t) => {
   const { local, session, query, run, digests } = await fixture("recovered_lesson");
-  const { page } = await openStored(t, local, query, run, { session });
+  const { page } = await openStored(t, local, query, run, { session, panels: true });
   await showsWrongAnswerAt(page, 2, 2);
   const cluster = new Cluster(page);
   await cluster.until(({ servers }) => servers.filter(({ role }) => role === "stopped").length === 2, "S4 and S5 to be stopped");
