@@ -18,6 +18,7 @@ import { Editor, workbench } from "./write-raft.mjs";
  * @property {(page: Page) => Promise<unknown>} work makes some progress in it
  * @property {(page: Page) => Promise<string>} position returns a text that identifies that progress
  * @property {(page: Page) => Promise<unknown>} leave
+ * @property {string} [offer] the card that offers to continue the task, if it keeps a place
  */
 
 /** Seven servers, which no task has. */
@@ -128,6 +129,7 @@ export async function chooseLine(page, topic, line) {
 export const TASKS = {
   lesson: {
     parameter: "lesson=split-vote",
+    offer: "A split vote\nThis task was left half done in this browser.",
     async start(page) {
       await learn(page, "Course", "A split vote");
       await shows(page, "1 of 7");
@@ -144,6 +146,7 @@ export const TASKS = {
   },
   challenge: {
     parameter: "challenge=elect-s3",
+    offer: "Challenge: Elect S3\nThis task was left half done in this browser.",
     async start(page) {
       await learn(page, "Challenges", /Elect S3/);
       await shows(page, "0 actions so far");
@@ -237,7 +240,8 @@ export async function begin(page, task, works = true) {
   await task.start(page);
   assert.equal(query(page), `?${task.parameter}&speed=10`);
   if (works) await task.work(page);
-  const position = await task.position(page);
+  // An untouched task offers to continue the work that the caller does in its second instance.
+  const position = !works && task.offer ? task.offer : await task.position(page);
   assert.notEqual(position, "");
   return async () => {
     await soon(async () => [query(page), await task.position(page)], [`?${task.parameter}&speed=10`, position], passing(page));
