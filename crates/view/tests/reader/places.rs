@@ -44,7 +44,7 @@ enum Way {
 
 const WAYS: [Way; 5] = [Way::Learn, Way::LinkAndContinue, Way::LinkAndStartAgain, Way::Link, Way::Presenter];
 
-/// What a browser keeps between visits, and the actions that the reader expects in the half-done challenge.
+/// The browser's stored state, and the expected actions of the half-done challenge.
 #[derive(Default)]
 struct Kept {
     browser: Browser,

@@ -3,7 +3,7 @@
 use super::figure::Concept;
 use crate::script::syntax::lines::{Line, Script};
 
-/// What a script is for its reader. The first variant that matches applies.
+/// The kind of a script, decided by its lines. The first variant that matches applies.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ScriptKind {
     /// It has a `button`.
