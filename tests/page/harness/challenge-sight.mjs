@@ -4,7 +4,7 @@ import { settled } from "./activity.mjs";
 import { withTestFonts } from "./fonts.mjs";
 import { advanceUntil } from "./frames.mjs";
 import { openCluster } from "./open.mjs";
-import { SIZES, outOfSight } from "./task-layout.mjs";
+import { SIZES, outOfSight } from "./layout.mjs";
 import { card } from "./tasks.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */

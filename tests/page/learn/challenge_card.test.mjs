@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { advanceUntil, passing } from "../harness/frames.mjs";
 import { openCluster, speak } from "../harness/open.mjs";
 import { soon } from "../harness/soon.mjs";
-import { SIZES } from "../harness/task-layout.mjs";
+import { SIZES } from "../harness/layout.mjs";
 import { card, command, shows } from "../harness/tasks.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */

@@ -1,16 +1,14 @@
-// Tasks and figures on a phone with its browser's bars. phone_walk.test.mjs walks through all tasks.
+// Tasks and figures on a phone with its browser's bars. phone_walk.test.mjs walks through all challenges.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { settled } from "../harness/activity.mjs";
 import { cardFaults, hintFaults, openChallenge, openingFaults, serverFaults } from "../harness/challenge-sight.mjs";
-import { withTestFonts } from "../harness/fonts.mjs";
 import { advanceUntil, browserFrames } from "../harness/frames.mjs";
 import { openHost } from "../harness/host.mjs";
 import { openCluster } from "../harness/open.mjs";
 import { soon } from "../harness/soon.mjs";
-import { SIZES, outOfSight, walk, wrongAnswers } from "../harness/task-layout.mjs";
+import { SIZES, outOfSight } from "../harness/layout.mjs";
 import { press, shows } from "../harness/tasks.mjs";
 import { swipe } from "../harness/touch.mjs";
 
@@ -25,15 +23,6 @@ const isInWindow = (locator) => locator.evaluate((element) => {
   const { top, bottom } = element.getBoundingClientRect();
   return top > -1 && bottom < innerHeight + 1;
 });
-
-for (const [lesson, lang] of [["figure-8", "en"], ["first-election", "zh-Hans"]]) {
-  test(`nothing of ${lesson} in ${lang} is clipped or covered, and its answers need no scrolling`, async (t) => {
-    const { page } = await openCluster(t, { query: `?lesson=${lesson}&lang=${lang}&speed=10`, context: PHONE, respondInstead: withTestFonts });
-    const { faults, questions, questionsInSight } = await walk(page, wrongAnswers(readFileSync(`www/lessons/${lesson}.raft`, "utf8")));
-    assert.deepEqual(faults, []);
-    assert.equal(questionsInSight, questions);
-  });
-}
 
 test("a challenge opens with its ring and goals, and after its hints the tapped server stays in sight", async (t) => {
   const page = await openChallenge(t, "lost-tail");

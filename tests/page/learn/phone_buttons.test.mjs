@@ -8,7 +8,7 @@ import { withTestFonts } from "../harness/fonts.mjs";
 import { advanceUntil, passing } from "../harness/frames.mjs";
 import { openCluster } from "../harness/open.mjs";
 import { PATIENCE, until } from "../harness/soon.mjs";
-import { SIZES, outOfSight } from "../harness/task-layout.mjs";
+import { SIZES, outOfSight } from "../harness/layout.mjs";
 import { card } from "../harness/tasks.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { advanceUntil, passing } from "../harness/frames.mjs";
 import { openCluster } from "../harness/open.mjs";
 import { soon } from "../harness/soon.mjs";
-import { SIZES } from "../harness/task-layout.mjs";
+import { SIZES } from "../harness/layout.mjs";
 
 test("after a script line, Send a command sends the example instead of repeating the line", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?servers=5&seed=11&at=600&speed=1" });

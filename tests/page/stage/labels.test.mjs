@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { collisions } from "../harness/collisions.mjs";
 import { fontsAreThere, withTestFonts } from "../harness/fonts.mjs";
-import { advance, browserFrames } from "../harness/frames.mjs";
+import { advance } from "../harness/frames.mjs";
+import { layoutFaults } from "../harness/layout.mjs";
 import { after } from "../harness/scenes.mjs";
 import { openStage } from "../harness/stage.mjs";
 
@@ -51,9 +51,7 @@ for (const servers of [3, 5, 9]) {
           const button = moment === 0 ? 0 : [0, 0, 0, 1, 2, 3, 4][random(10)];
           await page.evaluate((number) => document.querySelectorAll(".action-bar button")[number]?.click(), button);
           await advance(page, moment === 0 ? 50 : 100 + random(900), 50);
-          // The rows follow a change of the logs' height in the browser's next frame.
-          await browserFrames(page, 2);
-          found.push(...(await collisions(page)).map((collision) => `${moment}: ${collision}`));
+          found.push(...(await layoutFaults(page)).map((fault) => `${moment}: ${fault}`));
           const now = await page.evaluate(shown);
           assert.deepEqual([now.drawn, now.tokens], [now.waiting, now.cards], `clients at moment ${moment}`);
           assert.ok(now.hasWords || !now.hasMarks, `a reason has no words at moment ${moment}`);

@@ -1,0 +1,29 @@
+// Everything that the check in layout.mjs accepts on purpose. A selector also stands for the elements inside its matches.
+
+/** Pairs of parts that may overlap. */
+const overlaps = [
+  // Messages fly over the ring, and over each other.
+  [".stage:not(:has(> .board)) .flights", ".stage"],
+  [".flights", ".flights"],
+  // Between two steps, the narration covers the text that no longer describes the picture.
+  [".narration", ".passing :is(.lesson-says, .lesson-place)"],
+  // In the log view, a notice covers the title for a few seconds.
+  [".without-ring .brief", ".lesson-place"],
+  // The bar of a challenge sticks to the window's edge, and the page scrolls behind it.
+  [".challenge > :is(.deck, .strip)", "main"],
+];
+
+/** Boxes that crop their contents, and show that they do. */
+const cropping = [
+  // An ellipsis
+  ".heading > span", ".disk-fault", ".without-ring .lesson-place > b", ".head .keeping",
+  // A long log has a scrollbar, or a torn edge.
+  ".log-window",
+  // The result code is copied, not read. A click selects all of it.
+  ".result-code :is(input, textarea)",
+];
+
+/** Boxes that may scroll. Everything else must be reachable by scrolling the page. */
+const scrolling = [".log-scroller", ".stage-card", ".answer", ".notices", ".dock *"];
+
+export const EXCEPTIONS = { overlaps, cropping, scrolling };
