@@ -1,14 +1,22 @@
-// Everything that the check in layout.mjs accepts on purpose. A selector also stands for the elements inside its matches.
+// Everything that the check in layout.mjs accepts on purpose.
 
-/** Pairs of parts that may overlap. */
+/** Pairs of parts that may overlap. A selector also stands for the elements inside its matches. */
 const overlaps = [
   // Messages fly over the ring, and over each other.
   [".stage:not(:has(> .board)) .flights", ".stage"],
   [".flights", ".flights"],
+  // During a power cut, a blank disc covers each server.
+  [".stage .beat", ".server, .stored"],
   // Between two steps, the narration covers the text that no longer describes the picture.
   [".narration", ".passing :is(.lesson-says, .lesson-place)"],
   // In the log view, a notice covers the title for a few seconds.
   [".without-ring .brief", ".lesson-place"],
+  // On a phone, the timeline's label is in the lower margin of its touch area.
+  [".tl-strip", ".tl-where"],
+  // There, Now takes the place of the speed.
+  [".tl-now", "section.deck"],
+  // The touch area of a server's name is higher than a low row, and reaches into the tint of the next.
+  [".log-name button", ".log-name.faulty"],
   // The bar of a challenge sticks to the window's edge, and the page scrolls behind it.
   [".challenge > :is(.deck, .strip)", "main"],
 ];

@@ -29,8 +29,9 @@ export function findFaults({ overlaps, cropping, scrolling }) {
 
   const styles = new Map();
   const styleOf = (element) => styles.get(element) ?? styles.set(element, getComputedStyle(element)).get(element);
-  const isForScreenReaders = (element) => element !== null && (styleOf(element).clipPath === "inset(50%)" || isForScreenReaders(element.parentElement));
-  const isShown = (element) => element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !isForScreenReaders(element);
+  // `checkVisibility` misses a hidden group in a drawing, and a text that is only for screen readers.
+  const isHidden = (element) => element !== null && (styleOf(element).display === "none" || styleOf(element).clipPath === "inset(50%)" || isHidden(element.parentElement));
+  const isShown = (element) => element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !isHidden(element);
   const all = (selector) => [...document.querySelectorAll(`#app :is(${selector})`)].filter(isShown);
   const quote = (text) => `“${text.trim().replace(/\s+/g, " ").slice(0, 40)}”`;
   const nameOf = (element) => `${element.localName}${[...element.classList].slice(0, 2).map((name) => `.${name}`).join("")}`;
@@ -47,7 +48,7 @@ export function findFaults({ overlaps, cropping, scrolling }) {
       range.selectNodeContents(walker.currentNode);
       for (const { left, right, top, bottom, height } of range.getClientRects()) {
         // Letters are lower than their line.
-        lines.push({ element, name: quote(data), isText: true, box: { left, right, top: top + height / 6, bottom: bottom - height / 6 } });
+        lines.push({ element, node: walker.currentNode, name: quote(data), isText: true, box: { left, right, top: top + height / 6, bottom: bottom - height / 6 } });
       }
     }
     return lines;
@@ -104,7 +105,8 @@ export function findFaults({ overlaps, cropping, scrolling }) {
     const isFilled = (element) => element instanceof HTMLElement && styleOf(element).backgroundColor.startsWith("rgb(");
     const filled = all("div, p, section").filter(isFilled).map((element) => ({ element, name: nameOf(element), box: boxOf(element) }));
     filled.forEach(clip);
-    const holds = (part, inner) => !part.isText && part.element.contains(inner.element);
+    // A text with an ellipsis has two boxes.
+    const holds = (part, inner) => (part.isText ? part.node === inner.node : part.element.contains(inner.element));
     for (const [number, part] of parts.entries()) {
       for (const other of [...parts.slice(0, number), ...filled]) {
         if (!overlap(part.box, other.box) || holds(part, other) || holds(other, part) || isIntended(part.element, other.element)) continue;
@@ -161,7 +163,7 @@ export function findFaults({ overlaps, cropping, scrolling }) {
     for (const { element, name, box } of texts.filter((text) => !text.element.closest(".flights"))) {
       const isForeign = (shape) => !shape.element.parentElement.contains(element);
       const touched = servers.filter((server) => distance(box, server) < server.radius).length;
-      if (touched > (element.closest(".server, .stored, .client-token") ? 1 : 0)) faults.add(`${name} overlaps a server`);
+      if (touched > (element.closest(".server, .stored, .client-token, .stage .beat") ? 1 : 0)) faults.add(`${name} overlaps a server`);
       if (cells.some((cell) => isForeign(cell) && overlap(box, cell.box))) faults.add(`${name} overlaps a cell`);
       if (badges.some((badge) => isForeign(badge) && distance(box, badge) < badge.radius - 1)) faults.add(`${name} overlaps a badge`);
       if (messages.some((message) => overlap(box, message.box) && !isIntended(element, message.element) && element.closest(".stage"))) faults.add(`${name} overlaps a message`);

@@ -50,7 +50,7 @@ export function wrongAnswers(lesson) {
 
 /** Runs in the page. Advances the clock until a step waits with another text than `before`, and returns it. Gives up with null after a while. */
 async function playToNextStep(before) {
-  for (let frames = 0; frames < 50; frames += 1) {
+  for (let rounds = 0; rounds < 20; rounds += 1) {
     await globalThis.pageActivity.runSlices();
     const card = document.querySelector(".introduction, [data-playing=false] .lesson-card:not(.passing)");
     if (card && card.textContent !== before && document.documentElement.dataset.busy === undefined) {
@@ -61,7 +61,7 @@ async function playToNextStep(before) {
       const isLast = !canGoOn || (isIntroduction ? number === total : card.querySelector(".take-home, .result-code") !== null);
       return { text: card.textContent, place, isIntroduction, isLast, asks: card.querySelector(".choices") !== null };
     }
-    if (!(await globalThis.frameClock?.advance(100))) break;
+    if (!(await globalThis.frameClock?.advance(500, 100))) break;
   }
   return null;
 }
@@ -116,7 +116,6 @@ export async function walk(target, { input = "clicks", answers, onStep } = {}) {
   for (let step; !step?.isLast;) {
     const before = step?.text;
     step = await until(() => target.evaluate(playToNextStep, before), Boolean, "the next step", PATIENCE, () => pause(5));
-    if (!before) await settled(target);
     const faults = await layoutFaults(target);
     const { stageHeight, band, hasTwoRows, needsScrolling, isRight } = await target.evaluate(measureStep);
     const expectFixed = (what, pixels) => {
@@ -129,7 +128,7 @@ export async function walk(target, { input = "clicks", answers, onStep } = {}) {
     if (band?.back && !step.isLast) expectFixed("the position of Back", band.back);
     if (hasTwoRows) faults.push("the navigation has two rows");
     if (isRight && answers) faults.push("the answer was meant to be wrong");
-    const needed = band ? ".feedback .verdict, .choices button, .prompt, .lesson-go button" : ".feedback .verdict";
+    const needed = band ? ".feedback .verdict, .question, .choices button, .prompt, .lesson-go button" : ".feedback .verdict";
     faults.push(...(await target.evaluate(findOutOfSight, needed)).map((text) => `“${text}” is out of sight`));
     await onStep?.(step.place, faults);
     if (input === "clicks") faults.push(...(await unfoldedFaults(target)));
@@ -170,7 +169,7 @@ const FAULTS = [
  * Causes each fault in free play, and then acts in the past. Returns the layout's faults after each action.
  * @param {import("node:test").TestContext} t
  * @param {Setting} setting
- * @param {(place: string, faults: string[]) => Promise<unknown>} [onStep]
+ * @param {(place: string, faults: string[], page: import("playwright-core").Page) => Promise<unknown>} [onStep]
  */
 export async function walkFreePlay(t, setting, onStep) {
   // Presenter mode has no command field.
@@ -181,7 +180,7 @@ export async function walkFreePlay(t, setting, onStep) {
   const found = [];
   const check = async (place) => {
     const faults = await layoutFaults(page);
-    await onStep?.(place, faults);
+    await onStep?.(place, faults, page);
     found.push(...faults.map((fault) => `${place}: ${fault}`));
   };
   const send = async (line) => {
@@ -199,14 +198,14 @@ export async function walkFreePlay(t, setting, onStep) {
   }
   await field.blur();
   await page.keyboard.press(",");
-  await page.locator(".tl-place.past").waitFor();
+  await page.locator(".tl-now:enabled").waitFor();
   await check("in the past");
   await send("crash S3");
   await page.locator(".brief").waitFor();
   await check("on a new branch");
   await field.blur();
   await page.keyboard.press(",");
-  await page.locator(".tl-place.past").waitFor();
+  await page.locator(".tl-now:enabled").waitFor();
   await check("in the past of the new branch");
   return found;
 }
