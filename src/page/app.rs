@@ -8,6 +8,7 @@ pub mod keyboard;
 pub mod lazy;
 mod lazy_loading;
 pub mod lesson_tools;
+mod lost_focus;
 mod navigation;
 pub mod notices;
 mod notices_and_dialog;
@@ -41,6 +42,7 @@ use course_offer::CourseOffer;
 use empty_state::EmptyState;
 use gloo_events::EventListener;
 use lazy::Level;
+use lost_focus::LostFocus;
 use navigation::Navigation;
 use notices::Notices;
 use open_requests::PendingRequest;
@@ -96,6 +98,7 @@ pub struct App {
     /// Whether the dialog's content was loaded after it opened, so that it has to be reopened to get the
     /// focus.
     dialog_needs_reopen: bool,
+    lost_focus: LostFocus,
     write_page: WritePage,
     course_offer: CourseOffer,
     navigation: Navigation,
@@ -186,6 +189,7 @@ impl Component for App {
             digest: None,
             dialog: (options.learn && !write_page.shown).then_some(Dialog::Learn),
             dialog_needs_reopen: false,
+            lost_focus: LostFocus::default(),
             write_page,
             course_offer,
             navigation: Navigation::new(ctx),
@@ -221,6 +225,7 @@ impl Component for App {
     }
 
     fn update(&mut self, ctx: &Context<App>, msg: AppMsg) -> bool {
+        self.lost_focus.before_update(self.dialog == Some(Dialog::NewRun));
         let changed = match msg {
             AppMsg::Page(msg) => self.handle_message(ctx, msg),
             AppMsg::ViewsLoaded(succeeded) => {
@@ -280,6 +285,7 @@ impl Component for App {
             return;
         };
         run.after_render(&self.root);
+        self.lost_focus.after_render();
         let suspended = covered || self.write_page.shown;
         let playing = run.playback.playing && !suspended;
         self.update_test_signals(true);
