@@ -75,6 +75,9 @@ impl BoardState {
         for (name, pixels) in lengths {
             set_style(&scene, name, &format!("{pixels}px"));
         }
+        if let Some((lines, _)) = &self.planned_for {
+            set_style(&scene, "--answers", &max_answers(lines).to_string());
+        }
     }
 
     pub fn view(&self, beside_ring: &logs::Props, reason: Option<Rc<Reason>>) -> Html {
@@ -109,6 +112,12 @@ impl BoardState {
             </div>
         }
     }
+}
+
+/// Returns the largest number of answers to one question. The text below the table keeps room for them.
+fn max_answers(lines: &[Line]) -> usize {
+    let questions = lines.split(|line| matches!(line, Line::Question(_)));
+    questions.map(|lines| lines.iter().filter(|line| line.is_answer()).count()).max().unwrap_or_default()
 }
 
 /// The board's shapes behind the cells, and the narration's marks in front of them.

@@ -3,6 +3,7 @@
 use super::card::{Card, checklist_item, digit_key, practice_msg, shows_links};
 use super::next_task::{FinishedTask, next_button};
 use super::score;
+use super::step_scrolling::scroll_to_why;
 use crate::page::common::dom::url::shows_exits;
 use crate::page::common::message::Msg;
 use crate::page::common::message::learn::{LearnMsg, LearnTab, TaskMsg};
@@ -135,7 +136,7 @@ fn verdict_view(verdict: &Verdict) -> Html {
                 <p class="because">{ explanation }</p>
             }
             if let Some(why) = &verdict.decision {
-                <details class="lesson-why">
+                <details class="lesson-why" ontoggle={|_| scroll_to_why()}>
                     <summary>{ raftglass_text::panels::events::WHY }</summary>
                     <div class="why-card">{ reason(why) }</div>
                 </details>

@@ -91,6 +91,11 @@ impl StepScrolling {
     }
 }
 
+/// Scrolls to a verdict's *Why* that the reader has opened or closed, and to the buttons that it has moved.
+pub fn scroll_to_why() {
+    scroll_to_each(&[BUTTONS, ".lesson-why"]);
+}
+
 /// Scrolls to the elements with these selectors. Each one takes precedence over those before it.
 fn scroll_to_each(selectors: &[&str]) {
     selectors.iter().for_each(|selector| scroll_card_to(selector));

@@ -30,6 +30,9 @@ const DOCK_HEIGHT: f64 = 240.0;
 /// Maximum number of buttons that a playable figure shows at its base height.
 const MAX_BUTTONS_IN_SIGHT: usize = 3;
 
+/// The height that the header and a short text with its buttons need beside the log view, in CSS pixels.
+const MIN_TEXT_HEIGHT: u32 = 176;
+
 /// Returns the height of a figure of this width, in CSS pixels. Must match `www/embedding/fit.js`.
 fn figure_height(width: f64, is_playable: bool) -> f64 {
     if width < 590.0 && !is_playable { 700.0 } else { (width * 0.46).clamp(580.0, 1_200.0).round() }
@@ -102,8 +105,10 @@ fn request_height(channel: &Channel, window: &Window, buttons: usize) {
         } else {
             base + scene_overflow()
         };
-        // A figure with many buttons cannot wait for a press, because some of them would be out of view.
-        let may_grow = attention::may_grow() || buttons > MAX_BUTTONS_IN_SIGHT;
+        // A figure with many buttons or rows cannot wait for a press, because a button would be out of view.
+        let has_many_rows =
+            find(".board").is_some_and(|table| table.client_height().unsigned_abs() + MIN_TEXT_HEIGHT > base);
+        let may_grow = attention::may_grow() || buttons > MAX_BUTTONS_IN_SIGHT || has_many_rows;
         let must_grow = needed > requested + 1 && is_resizable;
         page.toggle_attribute_with_force("data-will-grow", must_grow && !may_grow).ok();
         if must_grow && may_grow {
