@@ -38,7 +38,8 @@ test("an action after rewinding says that time stands still", async (t) => {
   await page.locator(".tl-strip").click();
   await page.locator(".tl-now").waitFor();
   const label = await page.locator(".tl-where").boundingBox();
-  assert.ok(label.x + label.width <= (await page.locator(".tl-now").boundingBox()).x);
+  const now = await page.locator(".tl-now").boundingBox();
+  assert.ok(now.x + now.width <= label.x);
   await cluster.button("Send a command").click();
   await assertInvitesPlay(page, cluster);
 });
