@@ -21,6 +21,9 @@ const overlaps = [
   [".challenge > :is(.deck, .strip)", "main"],
 ];
 
+/** The labels that belong on one server, or on its rim. */
+const onServers = [".server", ".stored", ".client-token", ".group-letter", ".stage .beat"];
+
 /** Boxes that crop their contents, and show that they do. */
 const cropping = [
   // An ellipsis
@@ -34,4 +37,4 @@ const cropping = [
 /** Boxes that may scroll. Everything else must be reachable by scrolling the page. */
 const scrolling = [".log-scroller", ".stage-card", ".answer", ".notices", ".dock *"];
 
-export const EXCEPTIONS = { overlaps, cropping, scrolling };
+export const EXCEPTIONS = { overlaps, onServers, cropping, scrolling };

@@ -4,7 +4,7 @@
  * Returns a sentence for each text or control that overlaps another, is cut off, or cannot be scrolled to.
  * @param {typeof import("./layout-exceptions.mjs").EXCEPTIONS} exceptions
  */
-export function findFaults({ overlaps, cropping, scrolling }) {
+export function findFaults({ overlaps, onServers, cropping, scrolling }) {
   const CONTROLS = "button, input, select, textarea, summary, [role=slider]";
   /** The least width of a timeline on which a finger can choose a moment. */
   const MIN_TIMELINE_PX = 96;
@@ -163,7 +163,7 @@ export function findFaults({ overlaps, cropping, scrolling }) {
     for (const { element, name, box } of texts.filter((text) => !text.element.closest(".flights"))) {
       const isForeign = (shape) => !shape.element.parentElement.contains(element);
       const touched = servers.filter((server) => distance(box, server) < server.radius).length;
-      if (touched > (element.closest(".server, .stored, .client-token, .stage .beat") ? 1 : 0)) faults.add(`${name} overlaps a server`);
+      if (touched > (element.closest(onServers.join()) ? 1 : 0)) faults.add(`${name} overlaps a server`);
       if (cells.some((cell) => isForeign(cell) && overlap(box, cell.box))) faults.add(`${name} overlaps a cell`);
       if (badges.some((badge) => isForeign(badge) && distance(box, badge) < badge.radius - 1)) faults.add(`${name} overlaps a badge`);
       if (messages.some((message) => overlap(box, message.box) && !isIntended(element, message.element) && element.closest(".stage"))) faults.add(`${name} overlaps a message`);

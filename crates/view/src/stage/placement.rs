@@ -1,6 +1,8 @@
 //! Places the only two things on the ring that depend on their surroundings: clients' tokens and sides' counts.
 
 use crate::stage::geometry::{Point, Ring, TIMER_GAP};
+use crate::stage::lines_between_servers::px;
+use crate::stage::server_shape::drawn_radius;
 use raftglass_raft::ServerSet;
 
 /// Radius of a client's token, in CSS pixels.
@@ -27,7 +29,8 @@ pub(super) struct Space<'a> {
 impl Space<'_> {
     /// Takes the outermost free place on the rim of the server at `server`.
     pub(super) fn take_on_rim(&mut self, server: Point) -> Point {
-        let (ring, distance) = (self.ring, self.ring.radius + TOKEN_RADIUS);
+        let ring = self.ring;
+        let distance = f64::from(drawn_radius(px(ring.radius))) + TOKEN_RADIUS;
         // Steps of 15°.
         let turn =
             |at: &Point| Some(Point { x: at.x * 0.9659 - at.y * 0.2588, y: at.x * 0.2588 + at.y * 0.9659 });
