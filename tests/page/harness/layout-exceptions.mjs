@@ -11,14 +11,20 @@ const overlaps = [
   [".narration", ".passing :is(.lesson-says, .lesson-place)"],
   // In the log view, a notice covers the title for a few seconds.
   [".without-ring .brief", ".lesson-place"],
-  // On a phone, the timeline's label is in the lower margin of its touch area.
-  [".tl-strip", ".tl-where"],
-  // There, Now takes the place of the speed.
-  [".tl-now", "section.deck"],
-  // The touch area of a server's name is higher than a low row, and reaches into the tint of the next.
-  [".log-name button", ".log-name.faulty"],
   // The bar of a challenge sticks to the window's edge, and the page scrolls behind it.
   [".challenge > :is(.deck, .strip)", "main"],
+];
+
+/** Parts that may lie on the empty area of another box or control, though not on its contents. */
+const backgrounds = [
+  // On a phone, the timeline's label is in the margin of its touch area, and Now takes the place of the speed.
+  [".tl-where", ".tl-strip"],
+  [".tl-now", ".deck"],
+  // The touch area of a server's name is higher than a low row, so it reaches a disk's fault and the next row's tint.
+  [".disk-fault", ".log-name button"],
+  [".log-name button", ".log-name.faulty"],
+  // A figure's bar leaves its right end to Pause and Start again.
+  [".figure-bar button", ".verbs"],
 ];
 
 /** The labels that belong on one server, or on its rim. */
@@ -37,4 +43,4 @@ const cropping = [
 /** Boxes that may scroll. Everything else must be reachable by scrolling the page. */
 const scrolling = [".log-scroller", ".stage-card", ".answer", ".notices", ".dock *"];
 
-export const EXCEPTIONS = { overlaps, onServers, cropping, scrolling };
+export const EXCEPTIONS = { overlaps, backgrounds, onServers, cropping, scrolling };

@@ -4,7 +4,7 @@
  * Returns a sentence for each text or control that overlaps another, is cut off, or cannot be scrolled to.
  * @param {typeof import("./layout-exceptions.mjs").EXCEPTIONS} exceptions
  */
-export function findFaults({ overlaps, onServers, cropping, scrolling }) {
+export function findFaults({ overlaps, backgrounds, onServers, cropping, scrolling }) {
   const CONTROLS = "button, input, select, textarea, summary, [role=slider]";
   /** The least width of a timeline on which a finger can choose a moment. */
   const MIN_TIMELINE_PX = 96;
@@ -107,9 +107,11 @@ export function findFaults({ overlaps, onServers, cropping, scrolling }) {
     filled.forEach(clip);
     // A text with an ellipsis has two boxes.
     const holds = (part, inner) => (part.isText ? part.node === inner.node : part.element.contains(inner.element));
+    const isBackground = (box, part) => !box.isText && backgrounds.some(([above, below]) => box.element.matches(below) && part.element.closest(above));
     for (const [number, part] of parts.entries()) {
       for (const other of [...parts.slice(0, number), ...filled]) {
-        if (!overlap(part.box, other.box) || holds(part, other) || holds(other, part) || isIntended(part.element, other.element)) continue;
+        if (!overlap(part.box, other.box) || isIntended(part.element, other.element)) continue;
+        if (holds(part, other) || holds(other, part) || isBackground(part, other) || isBackground(other, part)) continue;
         faults.add(`${part.name} overlaps ${other.name}`);
       }
     }
@@ -129,9 +131,10 @@ export function findFaults({ overlaps, onServers, cropping, scrolling }) {
   function checkWidths() {
     const ruler = new OffscreenCanvas(1, 1).getContext("2d");
     for (const field of all("input:is([type=text], :not([type]))").filter((element) => !isListed(element, cropping))) {
-      const { fontSize, fontFamily, paddingLeft, paddingRight } = styleOf(field);
+      const { fontSize, fontFamily, letterSpacing, paddingLeft, paddingRight } = styleOf(field);
       const text = field.value || field.placeholder;
       ruler.font = `${fontSize} ${fontFamily}`;
+      ruler.letterSpacing = `${Number.parseFloat(letterSpacing) || 0}px`;
       const room = field.clientWidth - Number.parseFloat(paddingLeft) - Number.parseFloat(paddingRight);
       if (ruler.measureText(text).width > room + 1) faults.add(`${quote(text)} is cut off by its field`);
     }
