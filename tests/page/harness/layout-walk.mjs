@@ -53,7 +53,9 @@ async function playToNextStep(before) {
   for (let rounds = 0; rounds < 20; rounds += 1) {
     await globalThis.pageActivity.runSlices();
     const card = document.querySelector(".introduction, [data-playing=false] .lesson-card:not(.passing)");
-    if (card && card.textContent !== before && document.documentElement.dataset.busy === undefined) {
+    const { boot, busy } = document.documentElement.dataset;
+    const isLoaded = boot === "running" && busy === undefined && document.querySelector(".stage");
+    if (isLoaded && card && card.textContent !== before) {
       const isIntroduction = card.matches(".introduction");
       const place = card.querySelector(".lesson-place > span")?.textContent ?? "";
       const [number, total] = place.match(/\d+/g) ?? [];
