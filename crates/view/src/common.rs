@@ -8,6 +8,7 @@ pub mod shape;
 pub mod sorting;
 #[cfg(test)]
 pub mod test_fixture;
+pub(crate) mod text_width;
 pub mod views;
 pub mod virtual_scrolling;
 pub mod why;

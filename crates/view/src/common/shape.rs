@@ -1,6 +1,7 @@
 //! SVG shapes as values: the page renders them as elements, the animated picture as text.
 
 use raftglass_text::common::html_escaping;
+use raftglass_text::display_width;
 use std::borrow::Cow;
 use std::fmt;
 
@@ -104,15 +105,16 @@ pub fn escaped(text: &str) -> String {
     html_escaping::escaped(&allowed)
 }
 
-/// Wraps text into lines of at most `max_width` units, since SVG has no word wrap. The font is unknown, so an
-/// ASCII character counts as 2 units and any other as 3.
+/// Wraps text into lines of at most `max_width` units, since SVG has no word wrap. A unit is half a character of
+/// the text's [`display_width`].
 #[must_use]
 pub fn lines_of(text: &str, max_width: usize) -> Vec<String> {
-    let width = |text: &str| text.chars().map(|letter| if letter.is_ascii() { 2 } else { 3 }).sum::<usize>();
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_inclusive([' ', '，', '。', '：', '；']) {
         match lines.last_mut() {
-            Some(line) if width(line) + width(word.trim_end()) <= max_width => line.push_str(word),
+            Some(line) if 2 * display_width(&format!("{line}{}", word.trim_end())) <= max_width => {
+                line.push_str(word)
+            }
             _ => lines.push(word.to_owned()),
         }
     }

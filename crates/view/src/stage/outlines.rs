@@ -34,23 +34,6 @@ pub(super) fn pair(point: &Point) -> String {
     format!("{} {}", px(point.x), px(point.y))
 }
 
-/// Estimates the width of a bold text of 14 px in CSS pixels, since the font is unknown.
-pub(super) fn width(text: &str) -> f64 {
-    let letter = |letter: char| match letter {
-        ' ' | ':' | '.' | ',' | 'i' | 'j' | 'l' | 't' | 'f' | 'r' => 5.4,
-        'm' | 'w' | 'A'..='Z' | '=' | '+' | '#' | '<' | '>' => 11.0,
-        '\u{2e80}'.. | '…' => 14.0,
-        _ => 9.0,
-    };
-    text.chars().map(letter).sum()
-}
-
-/// Shortens a text to a [`width`] of at most `max_width`, including the ellipsis.
-pub(super) fn fitted(text: &str, max_width: f64) -> String {
-    let shorter = text.char_indices().rev().map(|(end, _)| format!("{}…", &text[..end]));
-    [text.to_owned()].into_iter().chain(shorter).find(|text| width(text) <= max_width).unwrap_or_default()
-}
-
 pub(super) fn outline(size: Point, radius: i32) -> Shape {
     Shape::path("plate", rounded(size, radius))
 }

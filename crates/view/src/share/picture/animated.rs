@@ -41,7 +41,7 @@ const PROGRESS_HEIGHT: i32 = 34;
 const LOGS_WIDTH: i32 = WIDTH - 2 * SIDE_MARGIN - NAMES_WIDTH;
 const COLUMN: f64 = 64.0;
 const TERM_COLUMN: f64 = 36.0;
-/// Maximum width of a line of narration, where an ASCII character counts as 2 and any other as 3.
+/// Maximum width of a line of narration, in halves of a Latin character.
 const MAX_LINE_WIDTH: usize = 152;
 /// Length of the pause at the end, in frames, which leaves time to read the last sentence.
 const PAUSE_FRAMES: usize = 100;

@@ -63,7 +63,7 @@ pub fn still(world: &World, title: Option<String>) -> Picture {
 
     let sentence = frame.sentence_or_default();
     // Pixels per unit of line width, which underestimates Chinese characters.
-    let unit = if sentence.sentence.chars().any(|letter| letter >= '\u{2e80}') { 5.4 } else { 4.3 };
+    let unit = if sentence.sentence.chars().any(|letter| letter >= '\u{2e80}') { 4.9 } else { 4.3 };
     let lines = svg::sentence_lines(&sentence, (f64::from(width - 2 * SIDE_MARGIN) / unit) as usize);
     let top = LINE_HEIGHT * (lines.len().max(2) as i32 + 1);
     let height = top + cluster.height + 16;

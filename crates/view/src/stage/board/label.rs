@@ -2,12 +2,7 @@
 
 use super::Layout;
 use crate::common::shape::Shape;
-use crate::stage::outlines;
-
-/// Estimates the width of a label in ems.
-pub fn width(text: &str) -> f64 {
-    outlines::width(text) / 14.0
-}
+pub(super) use crate::common::text_width::in_ems as width;
 
 impl Layout {
     /// Returns a label whose vertical middle is at `y`.

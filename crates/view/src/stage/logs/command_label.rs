@@ -2,6 +2,7 @@
 
 use super::cell::Cell;
 use super::window::Window;
+use crate::common::text_width::in_digits;
 use crate::common::views::LogView;
 use raftglass_raft::{Index, Payload};
 use raftglass_text as text;
@@ -20,27 +21,21 @@ pub type ShortForm<'a> = &'a dyn Fn(&Payload) -> String;
 pub fn letters(payload: &Payload) -> usize {
     let command = short_form(payload);
     // In a wide font, the estimate's error adds up to a character.
-    noop_width(payload, &command).unwrap_or_else(|| command_width(&command)) + usize::from(command.len() > 6)
+    noop_width(payload, &command).unwrap_or_else(|| in_digits(&command)) + usize::from(command.len() > 6)
 }
 
 /// Returns the width of `label` in digits if `payload` is a no-op, whose label is not bold and has a narrow hyphen.
 fn noop_width(payload: &Payload, label: &str) -> Option<usize> {
     match payload {
-        Payload::Noop => Some(command_width(label) - usize::from(label.contains('-'))),
+        Payload::Noop => Some(in_digits(label) - usize::from(label.contains('-'))),
         Payload::Command(_) => None,
     }
-}
-
-/// Estimates the width of a command in digits. The widest letters count one and a half.
-fn command_width(command: &str) -> usize {
-    let wide_letters = command.chars().filter(|letter| matches!(letter, 'm' | 'w' | 'A'..='Z' | '…' | '→'));
-    text::display_width(command) + wide_letters.count() / 2
 }
 
 /// Returns whether a command is at most `max_width` digits wide, without measuring a long one.
 fn fits(command: &str, max_width: usize) -> bool {
     // A character has at most four bytes.
-    command.len() / 4 <= max_width && command_width(command) <= max_width
+    command.len() / 4 <= max_width && in_digits(command) <= max_width
 }
 
 /// Abbreviates `command`, the [short form](short_form) of `payload`, to the width of `max_width` digits.

@@ -3,9 +3,10 @@
 
 use super::{ClientView, ServiceView};
 use crate::common::shape::{Shape, lines_of};
+use crate::common::text_width::{fitted, width};
 use crate::stage::geometry::{Point, Ring};
 use crate::stage::lines_between_servers::px;
-use crate::stage::outlines::{arc, fitted, group, outline, width};
+use crate::stage::outlines::{arc, group, outline};
 use crate::stage::placement::{Area, Space, TOKEN_RADIUS};
 use raftglass_sim::Origin;
 use raftglass_text::CommandState;
