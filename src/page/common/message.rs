@@ -18,6 +18,7 @@ use raftglass_text::{Label, Language};
 use raftglass_view::common::keys::Command;
 use raftglass_view::stage::actions::{Effect, Offer, Subject};
 use raftglass_view::stage::reason::PicturePart;
+use std::mem::discriminant;
 use std::rc::Rc;
 use yew::AttrValue;
 
@@ -143,6 +144,25 @@ pub enum Msg {
     StageSize(f64, f64),
 }
 
+impl Msg {
+    /// Returns the `data-action` of a button that sends this message. It identifies the variant, without its values.
+    pub fn action(&self) -> String {
+        let inner = match self {
+            Msg::Act(action) => variant(action),
+            Msg::ActAll(actions) => actions.first().map(variant).unwrap_or_default(),
+            Msg::Dialog(Some(dialog)) => variant(dialog),
+            Msg::Tool(msg) => msg.action(),
+            Msg::Trace(msg) => variant(msg),
+            _ => String::new(),
+        };
+        variant(self) + &inner
+    }
+}
+
+fn variant<T>(value: &T) -> String {
+    format!("{:?}", discriminant(value))
+}
+
 /// Defines [`ToolMsg`] and an enum of messages for each level of tools, and converts each message into a [`Msg`].
 macro_rules! tool_messages {
     ($($level:ident($name:ident) { $($tool:ident($message:ty),)+ })+) => {
@@ -150,6 +170,14 @@ macro_rules! tool_messages {
         #[derive(Debug)]
         pub enum ToolMsg {
             $($level($name),)+
+        }
+
+        impl ToolMsg {
+            fn action(&self) -> String {
+                match self {
+                    $($(ToolMsg::$level($name::$tool(msg)) => variant(msg) + stringify!($tool),)+)+
+                }
+            }
         }
 
         $(#[derive(Debug)]

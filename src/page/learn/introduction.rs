@@ -51,7 +51,7 @@ impl Part for IntroductionCard {
         let IntroductionCard { moment, last, beat, can_go_back, guess, lesson, article, on } = self;
         let button = |class: &'static str, label: AttrValue, key: Option<&'static str>, msg: Msg| {
             html! {
-                <button type="button" {class} aria-keyshortcuts={key} onclick={on_click(on, msg)}>
+                <button type="button" {class} aria-keyshortcuts={key} data-action={msg.action()} onclick={on_click(on, msg)}>
                     if let Some(key) = key {
                         <kbd aria-hidden="true">{ key }</kbd>
                     }

@@ -6,7 +6,7 @@ use crate::page::common::dom::url::options;
 use crate::page::common::message::learn::TaskMsg;
 use crate::page::common::message::{Msg, exits};
 use crate::page::common::screen::Screen;
-use crate::page::common::widgets::buttons::icon_button;
+use crate::page::common::widgets::buttons::{Button, icon_button};
 use crate::page::common::widgets::citation::citation;
 use crate::page::common::widgets::icons;
 use crate::page::common::widgets::memoized_component::{Part, on_click};
@@ -79,7 +79,8 @@ impl FigureBar {
     fn goals(&self) -> Html {
         let FigureBar { view, on } = self;
         let is_solved = view.reached == view.goals.len();
-        let link = |class, label: String, msg: TaskMsg| html! { <button type="button" {class} onclick={on_click(on, msg.into())}>{ label }</button> };
+        let link =
+            |class, label: String, msg: TaskMsg| Button { class, ..Button::new(label, msg.into()) }.view(on);
         let (label, msg) = match view.shown {
             Some(_) => (text::TRY_IT, TaskMsg::OpenPreviousRun),
             None => (text::SHOW_ME, TaskMsg::Solution),

@@ -147,7 +147,7 @@ impl SavedRunList {
                     <button type="button" onclick={on_event(on, delete_selected)}>{ text::timeline::DELETE }</button>
                     <strong role="alert">{ text::CONFIRM_DELETION }</strong>
                 }
-                <button type="button" onclick={on_click(on, Msg::SavedRuns(next))}>{ label }</button>
+                <button type="button" data-action={is_confirming.then_some("cancel")} onclick={on_click(on, Msg::SavedRuns(next))}>{ label }</button>
             </footer>
         }
     }

@@ -122,7 +122,7 @@ fn view_button(button: &BarButton, refusal: Option<text::Label>, onclick: Callba
         BarIcon::Heal => ("repair", HEAL_ICON),
     };
     html! {
-        <button type="button" {class} aria-label={offer.name.clone()} data-short={short_label.map(text::Label::as_str)}
+        <button type="button" {class} data-action={(button.icon as u8).to_string()} aria-label={offer.name.clone()} data-short={short_label.map(text::Label::as_str)}
             aria-disabled={refusal.map(|_| "true")} title={refusal.unwrap_or(offer.text.tooltip)} {onclick}>
             { icon(path) }<span>{ &offer.name }</span>
         </button>

@@ -60,7 +60,7 @@ impl Timeline {
         html! {
             <p class="notice brief tl-notice" role="alert">
                 <span>{ notice.sentence.clone() }</span>
-                <button type="button" onclick={on_click(on, notice.msg.clone())}>{ notice.button }</button>
+                <button type="button" data-action={notice.msg.action()} onclick={on_click(on, notice.msg.clone())}>{ notice.button }</button>
                 { icon_button("quiet bare", DISMISS, icons::CLOSE, None, on, TimelineMsg::Dismiss.into()) }
             </p>
         }

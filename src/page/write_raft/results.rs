@@ -69,7 +69,8 @@ fn toolbar(panel: &TestsPanel, link: &Link) -> Html {
     let onclick = link.callback(move |_| if is_running { TestsMsg::Stop } else { TestsMsg::RunNext });
     html! {
         <div class="tests-bar">
-            <button type="button" class="main" title={(!is_running).then_some("Ctrl+Enter")} {onclick}>{ label }</button>
+            <button type="button" class="main" data-action={if is_running { "stop" } else { "run" }}
+                title={(!is_running).then_some("Ctrl+Enter")} {onclick}>{ label }</button>
             { run_button(results::RUN_ALL, 0..SAFETY, link) }
             <p>
                 { for progress }

@@ -17,8 +17,8 @@ const DOUBLE_TAP_MS: f64 = 300.0;
 /// A click that the page has received.
 struct Click {
     event: MouseEvent,
-    /// The [`action`] that the clicked button had then; `None` if there was no button.
-    action: Option<String>,
+    /// The [`Identity`] that the clicked button had then; `None` if there was no button.
+    button: Option<Identity>,
 }
 
 /// Registers the listeners that discard such clicks before any control receives them.
@@ -45,7 +45,7 @@ pub fn guard() -> Option<[EventListener; 2]> {
             previous = None;
             return;
         }
-        previous = Some(Click { event: event.clone(), action: button.as_ref().and_then(action) });
+        previous = Some(Click { event: event.clone(), button: button.as_ref().map(Identity::of) });
     });
     Some([pointer_down, click])
 }
@@ -59,16 +59,24 @@ impl Click {
     fn has_revealed(&self, button: &Element) -> bool {
         let bounds = button.get_bounding_client_rect();
         let (x, y) = (f64::from(self.event.client_x()), f64::from(self.event.client_y()));
-        action(button) != self.action
+        self.button != Some(Identity::of(button))
             && (bounds.left()..bounds.right()).contains(&x)
             && (bounds.top()..bounds.bottom()).contains(&y)
     }
 }
 
-/// Identifies a button by its `data-action`, which stays when its label changes, or else by the name that the user sees.
-fn action(button: &Element) -> Option<String> {
-    ["data-action", "aria-label"]
-        .into_iter()
-        .find_map(|name| button.get_attribute(name))
-        .or_else(|| button.text_content())
+/// Tells buttons apart, whatever their labels say.
+#[derive(PartialEq)]
+enum Identity {
+    /// The attribute `data-action`. A button needs it if yew reuses its element for another action.
+    Action(String),
+    Element(Element),
+}
+
+impl Identity {
+    fn of(button: &Element) -> Identity {
+        button
+            .get_attribute("data-action")
+            .map_or_else(|| Identity::Element(button.clone()), Identity::Action)
+    }
 }

@@ -54,7 +54,7 @@ impl Button {
         let has_reason = matches!(msg, Msg::BriefNotice(_));
         html! {
             <button type="button" {class} aria-label={name} title={tooltip} disabled={!enabled && !has_reason}
-                aria-disabled={has_reason.then_some("true")} onclick={on_click(on, msg)}>
+                aria-disabled={has_reason.then_some("true")} data-action={msg.action()} onclick={on_click(on, msg)}>
                 { label }
             </button>
         }
@@ -87,10 +87,8 @@ pub fn icon_button(
     if exits::is_disabled(&msg) {
         return Html::default();
     }
-    // *Play* and *Pause* are one action, so that a double click presses both.
-    let action = matches!(msg, Msg::PlayPause).then_some("play-pause");
     html! {
-        <button type="button" {class} aria-label={name} title={name} data-action={action} onclick={on_click(on, msg)}>
+        <button type="button" {class} aria-label={name} title={name} data-action={msg.action()} onclick={on_click(on, msg)}>
             { icon(icon_path) }
             if let Some(label) = label {
                 <span>{ label }</span>
