@@ -262,7 +262,7 @@ impl Component for App {
     }
 
     fn rendered(&mut self, _: &Context<App>, _: bool) {
-        let screen = self.run.as_ref().map_or(Screen::EMPTY, OpenRun::screen);
+        let screen = self.run.as_ref().map(OpenRun::screen).unwrap_or_default();
         Screen { is_figure: self.options.embed, is_covered: self.write_page.shown, ..screen }.publish();
         let covered = self.inbox.covers_page();
         // Reopen the dialog, so that its newly loaded content gets the initial focus.

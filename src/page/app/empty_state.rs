@@ -57,7 +57,7 @@ impl EmptyState {
             EmptyState::NotFetched { outdated } => html! {
                 <main class="waiting">
                     <h1>{ text::NOT_FETCHED_TITLE }</h1>
-                    <p>{ fetch_error_text(*outdated) }</p>
+                    <p>{ loading::failure_text(*outdated) }</p>
                     { loading::retry_button(*outdated, request.retry().into(), on) }
                 </main>
             },
@@ -85,16 +85,12 @@ impl EmptyState {
         }
         let (title, explanation) = match self {
             EmptyState::NotFetched { outdated } => {
-                (text::NOT_FETCHED_TITLE, fetch_error_text(*outdated).to_string())
+                (text::NOT_FETCHED_TITLE, loading::failure_text(*outdated).to_string())
             }
             _ => error_text(self)?,
         };
         Some(ScriptProblem { position: None, message: format!("{title}. {explanation}") })
     }
-}
-
-fn fetch_error_text(outdated: bool) -> Label {
-    if outdated { text::OUTDATED } else { text::LATER_NOT_FETCHED }
 }
 
 /// Returns the title and explanation for a run that is locked, unreadable or invalid, or whose replay was stopped.

@@ -10,9 +10,8 @@ use crate::page::common::dom::key_buffer;
 use crate::page::common::message::notice::Notice;
 use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::screen::Screen;
-use crate::page::common::widgets::loading::Loading;
+use crate::page::common::widgets::loading::{Loading, failure_text};
 use gloo_events::EventListener;
-use raftglass_text as text;
 use yew::Context;
 
 /// Maximum number of animation frames to wait for the ring of servers to appear before the panels' code is
@@ -105,8 +104,7 @@ impl App {
 
     /// Rejects the host page's queued calls, and retries loading on its next call.
     fn reject_host_calls(&mut self) {
-        let reason = if self.outdated { text::OUTDATED } else { text::LATER_NOT_FETCHED };
-        browser::reject_host_call(&reason.to_string());
+        browser::reject_host_call(&failure_text(self.outdated));
         let on = self.on.clone();
         let retry = match (&self.run, &self.pending) {
             (None, Some(pending)) => pending.request.retry().into(),

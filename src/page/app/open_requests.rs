@@ -56,7 +56,7 @@ impl App {
         let script = script.as_deref();
         let start = match request.source.clone() {
             RunSource::Cancel => return self.abort_request(ctx, &[]),
-            RunSource::Fetched(fetch) => return await_step(ctx, ticket.clone(), fetch.begin(ticket)),
+            RunSource::Fetched(fetch) => return await_step(ctx, ticket.clone(), fetch(ticket)),
             source @ (RunSource::Link | RunSource::File) => {
                 request.options.autoplay = self.run.is_some() || !self.options.paused;
                 let open = if matches!(source, RunSource::Link) {

@@ -5,15 +5,14 @@ use super::App;
 use super::empty_state::EmptyState;
 use super::open_run::OpenRun;
 use crate::page::app::lazy;
+use crate::page::common::dom::js;
 use crate::page::common::widgets::loading::Loading;
 use web_sys::Element;
 
 /// Returns whether WebDriver controls the browser.
 pub(super) fn is_automated() -> bool {
-    let navigator = web_sys::window().map(|window| window.navigator());
-    navigator.is_some_and(|value| {
-        js_sys::Reflect::get(&value, &"webdriver".into()).is_ok_and(|value| value.is_truthy())
-    })
+    let flag = web_sys::window().and_then(|window| js::property(&window.navigator(), "webdriver"));
+    flag.is_some_and(|flag| flag.is_truthy())
 }
 
 fn set_attribute(element: &Element, name: &str, value: Option<&str>) {

@@ -3,11 +3,12 @@
 
 use crate::page::common::browser;
 use crate::page::common::chunks::fetched_with;
+use crate::page::common::dom::query::root;
 use crate::page::common::message::Msg;
 use crate::page::common::widgets::icons::{self, icon};
 use raftglass_text::embedding::LANGUAGE;
 use raftglass_text::{self as text, Catalogue, Language};
-use web_sys::{Element, HtmlSelectElement};
+use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, TargetCast as _, html};
 
 /// The name of the language preference, which `visit.js` also reads.
@@ -54,10 +55,6 @@ pub fn save_preference(language: Language) {
 /// Returns whether the user has chosen a language in the full page.
 pub fn has_preference() -> bool {
     browser::preference(PREFERENCE_KEY).is_some()
-}
-
-fn root() -> Option<Element> {
-    web_sys::window()?.document()?.document_element()
 }
 
 /// Renders the language menu, which lists each language by its native name.

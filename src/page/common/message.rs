@@ -6,7 +6,6 @@ pub mod learn;
 pub mod notice;
 pub mod open_request;
 pub mod panels;
-pub mod take_once;
 pub mod timeline;
 pub mod tools;
 
@@ -37,7 +36,7 @@ use tools::{
 pub const MESSAGE_ID: &str = "data-id";
 
 /// A message from a component to the app, for the page or for the open run.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub enum Msg {
     /// An animation frame has started, with the milliseconds since the last one.
     Frame(f64),
@@ -167,7 +166,6 @@ fn variant<T>(value: &T) -> String {
 macro_rules! tool_messages {
     ($($level:ident($name:ident) { $($tool:ident($message:ty),)+ })+) => {
         /// A message for a panel or a tool, by the level of tools that handles it. It waits until that level is loaded.
-        #[derive(Debug)]
         pub enum ToolMsg {
             $($level($name),)+
         }
@@ -180,8 +178,7 @@ macro_rules! tool_messages {
             }
         }
 
-        $(#[derive(Debug)]
-        pub enum $name {
+        $(pub enum $name {
             $($tool($message),)+
         }
 
@@ -289,6 +286,11 @@ impl Selection {
             _ => None,
         }
     }
+}
+
+/// Parses a server's name in an element's attribute, such as `S1`.
+pub fn parse_server(name: &str) -> Option<ServerId> {
+    ServerId::new(name.strip_prefix('S')?.parse().ok()?)
 }
 
 /// The question or problem that the list of saved runs shows.

@@ -2,9 +2,10 @@
 //! result.
 
 use crate::page::common::browser::{
-    self, Area, KeepReplaced, Opened, PageSession, ProgressCallback, ReplacedRun, Request, RunChoice,
-    RunInOtherTab, UnreadableRun, WebStorage, course_scope, task_runs,
+    self, Area, KeepReplaced, Opened, PageSession, ProgressCallback, Request, RunChoice, RunInOtherTab,
+    UnreadableRun, WebStorage, course_scope, replace_run, task_runs,
 };
+use crate::page::common::dom::query::is_in_iframe;
 use crate::page::common::message::Msg;
 use crate::page::common::message::notice::Notice;
 use crate::page::common::message::open_request::Access;
@@ -71,9 +72,7 @@ pub fn for_own_run(own_run: Option<RunId>) -> OpenTarget {
 /// such a visit shows the introduction.
 pub fn is_plain_visit(options: &Options) -> bool {
     let Options { language, theme, .. } = *options;
-    let is_top_level =
-        || web_sys::window().is_some_and(|window| window.parent().ok().flatten() == Some(window));
-    *options == Options { language, theme, ..Options::default() } && is_top_level()
+    *options == Options { language, theme, ..Options::default() } && !is_in_iframe()
 }
 
 /// Returns the run that a visit starts with if its URL has a script.
@@ -166,25 +165,6 @@ pub async fn open(
     };
     if let (Opened::Ready(session), Some(at)) = (&mut opened, at) {
         browser::fast_forward(session, at, progress).await;
-    }
-    opened
-}
-
-/// Replaces a stored run with a new one, and tells the user what has happened to their changes.
-async fn replace_run(
-    run: RunId,
-    area: Area,
-    setup: Setup,
-    embedded: bool,
-    keep: KeepReplaced,
-    on_progress: ProgressCallback,
-    on: &Callback<Msg>,
-) -> Opened {
-    let (opened, fate) = browser::replace_run_and_report(run, area, setup, embedded, keep, on_progress).await;
-    match fate {
-        Some(ReplacedRun::Kept) => on.emit(Msg::Notice(text::REPLACED_RUN_KEPT.into())),
-        Some(ReplacedRun::Deleted) => on.emit(Msg::Notice(text::REPLACED_RUN_DELETED.into())),
-        None => {}
     }
     opened
 }

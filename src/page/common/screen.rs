@@ -3,8 +3,8 @@
 use raftglass_embed::Layout;
 use std::cell::Cell;
 
-/// A summary of the rendered page.
-#[derive(Clone, Copy)]
+/// A summary of the rendered page. The default is a page without a run.
+#[derive(Clone, Copy, Default)]
 pub struct Screen {
     /// Whether the page is a figure in another page.
     pub is_figure: bool,
@@ -22,21 +22,10 @@ pub struct Screen {
 }
 
 thread_local! {
-    static RENDERED: Cell<Screen> = const { Cell::new(Screen::EMPTY) };
+    static RENDERED: Cell<Screen> = Cell::default();
 }
 
 impl Screen {
-    /// A page without a run.
-    pub const EMPTY: Screen = Screen {
-        is_figure: false,
-        is_covered: false,
-        panels: None,
-        is_challenge: false,
-        is_playable: false,
-        has_servers: false,
-        has_card: false,
-    };
-
     /// Returns the page as it was last rendered.
     pub fn current() -> Screen {
         RENDERED.get()

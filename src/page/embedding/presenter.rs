@@ -5,7 +5,8 @@
 //! The URL's `present` follows it, for a reload.
 
 use crate::page::common::dom::key_press::{KeyPress, has_keyboard_focus, is_field, is_in, target};
-use crate::page::common::dom::url;
+use crate::page::common::dom::query::{document, root};
+use crate::page::common::dom::{js, url};
 use crate::page::common::message::Msg;
 use crate::page::common::message::timeline::TimelineMsg;
 use crate::page::common::message::tools::PresenterMsg;
@@ -28,7 +29,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{Document, Element, Event};
+use web_sys::{Document, Event};
 use yew::{Callback, Html, html};
 
 pub struct Presenter {
@@ -224,14 +225,6 @@ impl Presenter {
     }
 }
 
-fn document() -> Option<Document> {
-    web_sys::window()?.document()
-}
-
-fn root() -> Option<Element> {
-    document()?.document_element()
-}
-
 fn set_presenting(enabled: bool) {
     IS_PRESENTING.set(enabled);
     if let Some(root) = root() {
@@ -250,10 +243,7 @@ fn toggle_full_screen() {
 
 /// Requests full screen. Has no effect if the browser does not support or allow it.
 fn request_full_screen() -> Option<()> {
-    let root = root()?;
-    let request = js_sys::Reflect::get(&root, &"requestFullscreen".into()).ok()?;
-    let promise: js_sys::Promise =
-        request.dyn_ref::<js_sys::Function>()?.call0(&root).ok()?.dyn_into().ok()?;
+    let promise: js_sys::Promise = js::call(&root()?.into(), "requestFullscreen", &[])?.dyn_into().ok()?;
     spawn_local(async move { drop(JsFuture::from(promise).await) });
     Some(())
 }

@@ -7,12 +7,12 @@ use super::script_loading::{MAX_SCRIPT_BYTES, Problems, problem};
 use super::url_script;
 use crate::page::common::browser::task_runs::Browser;
 use crate::page::common::browser::{self, Area, WebStorage, failed_writes};
+use crate::page::common::dom::files::bytes_of;
 use crate::page::common::dom::url;
 use crate::page::common::message::Msg;
 use crate::page::common::message::imports::ImportMsg;
 use crate::page::common::message::open_request::{OpenRequest, Ticket, UrlChange};
 use crate::page::common::opening;
-use js_sys::Uint8Array;
 use raftglass_embed::{Options, ScriptSource};
 use raftglass_node::store::Storage as _;
 use raftglass_run::RunId;
@@ -22,7 +22,6 @@ use raftglass_text::share::storyboard as labels;
 use raftglass_text::{self as text, learn::lessons};
 use raftglass_view::learn::platform::RunNotes as _;
 use raftglass_view::learn::visit::{DROPPED_PREFIX, dropped_file};
-use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 use yew::Callback;
 
@@ -58,7 +57,7 @@ async fn read(file: &File) -> Option<(String, Script)> {
     if file.size() > (2 * MAX_SCRIPT_BYTES) as f64 {
         return None;
     }
-    let bytes = Uint8Array::new(&JsFuture::from(file.array_buffer()).await.ok()?).to_vec();
+    let bytes = bytes_of(file).await?;
     match from_file(&bytes).ok()? {
         FromFile::Script(script) => script.is_for_readers().then(|| (file.name(), script)),
         FromFile::Run(_) => {

@@ -3,7 +3,7 @@
 use super::dropped_lesson;
 use crate::page::common::browser::host_settings;
 use crate::page::common::dom::url::options;
-use crate::page::common::dom::{fetch, single_file, site_file};
+use crate::page::common::dom::{fetch, js, single_file, site_file};
 use crate::page::common::message::ScriptProblem;
 use crate::page::common::message::open_request::{OpenRequest, OpenStepResult, UrlChange};
 use crate::page::common::opening;
@@ -21,9 +21,8 @@ use raftglass_text::share::web_page;
 use raftglass_view::learn::lesson_bookmark::Bookmark;
 use raftglass_view::learn::script_start::{LoadedChallenge, ScriptStart, Task};
 use raftglass_view::learn::visit::DROPPED_PREFIX;
-use std::pin::Pin;
 use std::rc::Rc;
-use wasm_bindgen::{JsCast as _, JsValue};
+use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Url, window};
 
@@ -36,15 +35,9 @@ const MAX_CHALLENGE_EVENTS: u64 = 5_000_000;
 /// The user-facing errors of a script that could not be loaded.
 pub type Problems = Vec<ScriptProblem>;
 
-/// A future for a request that needs a script, or for the reasons why the script could not be loaded.
-pub type Loading = Pin<Box<dyn Future<Output = Result<OpenRequest, Problems>>>>;
-
 /// Returns the request that opens a lesson at the step `mark` in a new run, which offers to return to `previous_run`.
 pub fn open_lesson(mark: Bookmark, previous_run: Option<RunId>) -> OpenRequest {
-    request_after_fetch(Box::new(move || {
-        let lesson = fetch_lesson(mark.clone(), previous_run.clone());
-        Box::pin(async move { Ok(lesson.await?.into()) })
-    }))
+    request_after_fetch(async move || Ok(fetch_lesson(mark.clone(), previous_run.clone()).await?.into()))
 }
 
 /// Returns the request that fetches the script at `path`, and continues the open attempt with it in place of `run`.
@@ -54,25 +47,18 @@ pub fn continue_with(
     previous_run: Option<RunId>,
     run: Option<RunId>,
 ) -> OpenRequest {
-    let inputs = (path, task, previous_run, run);
-    request_after_fetch(Box::new(move || {
-        let (path, task, previous_run, run) = inputs.clone();
-        Box::pin(async move {
-            let start = ScriptStart::continuing(fetch_script(&path).await?, task, previous_run);
-            Ok(OpenRequest::from(start.replacing(run)).with_url(UrlChange::Keep))
-        })
-    }))
+    request_after_fetch(async move || {
+        let start = ScriptStart::continuing(fetch_script(&path).await?, task.clone(), previous_run.clone());
+        Ok(OpenRequest::from(start.replacing(run.clone())).with_url(UrlChange::Keep))
+    })
 }
 
 /// Returns the request that opens a built-in challenge in a new run, which offers to return to
 /// `previous_run`.
 pub fn open_challenge(card: &'static ChallengeCard, previous_run: Option<RunId>) -> OpenRequest {
-    request_after_fetch(Box::new(move || {
-        let previous_run = previous_run.clone();
-        Box::pin(
-            async move { Ok(ScriptStart::of_challenge(fetch_challenge(card).await?, previous_run).into()) },
-        )
-    }))
+    request_after_fetch(async move || {
+        Ok(ScriptStart::of_challenge(fetch_challenge(card).await?, previous_run.clone()).into())
+    })
 }
 
 /// Returns the request that opens *Write the rules* in a run of its own. `TaskMsg::Close` leaves it.
@@ -87,12 +73,13 @@ pub fn rules_start() -> ScriptStart {
 }
 
 /// Returns a request that continues with the one that `load` produces.
-pub fn request_after_fetch(load: Box<dyn Fn() -> Loading>) -> OpenRequest {
+pub fn request_after_fetch(load: impl AsyncFn() -> Result<OpenRequest, Problems> + 'static) -> OpenRequest {
+    let load = Rc::new(load);
     OpenRequest::fetched(move |_| {
-        let loading = load();
+        let load = load.clone();
         async move {
             // An update of the site may have removed the script, or have rewritten it for a newer program.
-            let request = loading.await.inspect_err(|_| site_file::report_failure());
+            let request = load().await.inspect_err(|_| site_file::report_failure());
             request.map_or_else(OpenStepResult::Aborted, OpenStepResult::Next)
         }
     })
@@ -221,7 +208,7 @@ fn check_setup(script: Script) -> Result<Script, Problems> {
 }
 
 async fn fetch_bytes(path: &str) -> Result<Vec<u8>, Problems> {
-    let failed = |error: JsValue| fetch_errors(path, &js_error_message(&error));
+    let failed = |error: JsValue| fetch_errors(path, &js::error_message(&error));
     let window = window().ok_or_else(|| fetch_errors(path, ""))?;
     let location = window.location();
     let url = Url::new_with_base(path, &location.href().unwrap_or_default()).map_err(failed)?;
@@ -246,8 +233,4 @@ async fn fetch_bytes(path: &str) -> Result<Vec<u8>, Problems> {
         return Err(too_large());
     }
     Ok(bytes.to_vec())
-}
-
-fn js_error_message(error: &JsValue) -> String {
-    error.dyn_ref::<js_sys::Error>().map(|error| String::from(error.message())).unwrap_or_default()
 }

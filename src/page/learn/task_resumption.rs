@@ -36,17 +36,14 @@ fn resume(stored: StoredTask, push: bool) -> Option<OpenRequest> {
     if let TaskNote::OwnLesson(..) | TaskNote::Challenge(None) | TaskNote::Solution(None, _) = stored.note {
         return None;
     }
-    Some(script_loading::request_after_fetch(Box::new(move || Box::pin(request(stored.clone(), push)))))
+    Some(script_loading::request_after_fetch(async move || request(stored.clone(), push).await))
 }
 
 /// Returns the request that continues a half-done quiz or challenge, in a new history entry if `push` is set.
 pub fn continue_attempt(attempt: StoredTask, push: bool) -> OpenRequest {
-    script_loading::request_after_fetch(Box::new(move || {
-        let attempt = attempt.clone();
-        Box::pin(
-            async move { request(copy_if_open_elsewhere(&attempt.run).await.unwrap_or(attempt), push).await },
-        )
-    }))
+    script_loading::request_after_fetch(async move || {
+        request(copy_if_open_elsewhere(&attempt.run).await.unwrap_or_else(|| attempt.clone()), push).await
+    })
 }
 
 /// Copies an attempt that another tab has open, and makes the copy its task's place.

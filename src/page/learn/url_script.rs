@@ -109,10 +109,9 @@ fn start_again() -> OpenRequest {
 
 /// Returns the request that opens the task of `options` at its start.
 pub fn open_at_start(options: Options) -> OpenRequest {
-    script_loading::request_after_fetch(Box::new(move || {
-        let options = options.clone();
-        Box::pin(async move { start_or_resume(&options, None, None).await.map(OpenRequest::from) })
-    }))
+    script_loading::request_after_fetch(async move || {
+        start_or_resume(&options, None, None).await.map(OpenRequest::from)
+    })
 }
 
 /// Resumes `stored` if that is the URL's task, and otherwise starts that task. A lesson starts at `position`, if there

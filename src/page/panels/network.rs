@@ -8,10 +8,10 @@ mod link_drawing;
 mod matrix;
 mod overlay;
 
-use crate::page::common::browser::random;
 use crate::page::common::message::panels::NetworkMsg;
 use crate::page::common::message::timeline::Gesture;
 use crate::page::common::message::{Msg, Selection};
+use crate::page::common::opening::random_seed;
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::memoized_component::part;
 use crate::page::panels::panel::{PanelContext, PanelState};
@@ -25,9 +25,6 @@ use raftglass_view::panels::network::partition::{Groups, Stroke};
 use raftglass_view::stage::geometry::Ring;
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, html};
-
-/// Exclusive upper bound of the initial seed for random faults, which keeps it short enough to read out.
-const CHAOS_SEED_LIMIT: u64 = 1_000_000;
 
 pub struct NetworkPanel {
     model: Rc<NetworkView>,
@@ -210,7 +207,7 @@ impl PanelState for NetworkPanel {
             preview: None,
             input_error: None,
             chaos: None,
-            chaos_seed: random::seed().unwrap_or_default() % CHAOS_SEED_LIMIT,
+            chaos_seed: random_seed(),
             last_time: world.now(),
         }
     }

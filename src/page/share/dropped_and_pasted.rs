@@ -4,14 +4,12 @@
 use super::import::saved_run;
 use super::teaching_files::{self, TeachingFile};
 use crate::page::common::browser::{self, ImportSource, Opened, import};
+use crate::page::common::dom::files::{dragged_files, text_file};
 use crate::page::common::dom::key_press::{is_field, target};
 use crate::page::common::dom::url::{progress_fragment, run_fragment};
 use crate::page::common::message::exits::accepts_files;
 use crate::page::common::message::imports::{AttachResult, ImportMsg, ParsedFile, TraceMsg, TraceViewer};
-use crate::page::common::message::open_request::{
-    Fetch, Fetching, OpenRequest, OpenStepResult, RunSource, Ticket,
-};
-use crate::page::common::message::take_once::TakeOnce;
+use crate::page::common::message::open_request::{Fetching, OpenRequest, OpenStepResult, RunSource, Ticket};
 use crate::page::common::message::tools::GradesMsg;
 use crate::page::common::message::{Dialog, Msg, ScriptProblem};
 use crate::page::embedding::host::report_url_error;
@@ -19,16 +17,16 @@ use crate::page::learn::{dropped_lesson, url_script};
 use crate::page::traces::browser_history::HistoryEntry;
 use crate::page::traces::{fetching, reader, report};
 use gloo_events::{EventListener, EventListenerOptions};
-use js_sys::{Array, Reflect};
+use js_sys::Reflect;
 use raftglass_run::share::{MAX_FILE_BYTES, SharedTask};
 use raftglass_text as text;
 use raftglass_view::share::grading::contains_code;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::mem::{replace, take};
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{DataTransfer, DragEvent, Event, EventTarget, File, Window, window};
+use web_sys::{DataTransfer, Event, EventTarget, File, Window, window};
 use yew::{Callback, Html, html};
 
 /// Maximum number of lines that can be pasted into a field; browsers need seconds to lay out more. Longer
@@ -229,7 +227,7 @@ impl Inbox {
 /// Returns the message that opens a run whose source has to be fetched or read first.
 fn fetch_request(on: &Callback<Msg>, begin: impl Fn(Ticket, Callback<Msg>) -> Fetching + 'static) -> Msg {
     let on = on.clone();
-    OpenRequest::new(RunSource::Fetched(Fetch::new(move |ticket| begin(ticket, on.clone())))).into()
+    OpenRequest::new(RunSource::Fetched(Rc::new(move |ticket| begin(ticket, on.clone())))).into()
 }
 
 /// Opens the run or lesson in a link or file, or shows the file if it is a trace.
@@ -248,7 +246,7 @@ pub fn open(mut source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetc
             match teaching_files::read(file).await {
                 Err(reason) => return reject(reason, &ticket, &on),
                 Ok(TeachingFile::Codes(table)) => {
-                    on.emit(GradesMsg::Open(TakeOnce::new(table)).into());
+                    on.emit(GradesMsg::Open(Cell::new(Some(table))).into());
                     return OpenStepResult::Aborted(Vec::new());
                 }
                 Ok(TeachingFile::Task(request)) => return OpenStepResult::Next(*request),
@@ -269,7 +267,7 @@ pub fn open(mut source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetc
                 ParsedFile::Unreadable(advice) => return reject(advice, &ticket, &on),
                 contents => {
                     if ticket.is_current() {
-                        on.emit(ImportMsg::Parsed(file.clone(), TakeOnce::new(contents)).into());
+                        on.emit(ImportMsg::Parsed(file.clone(), Cell::new(Some(contents))).into());
                     }
                     return OpenStepResult::Aborted(Vec::new());
                 }
@@ -391,10 +389,6 @@ fn drag_over(event: &Event) -> Option<ImportMsg> {
     Some(ImportMsg::Dragging(true))
 }
 
-fn text_file(text: &str, name: &str) -> Option<File> {
-    File::new_with_str_sequence(&Array::of1(&text.into()), name).ok()
-}
-
 /// Returns the text of a `paste` event.
 fn pasted_text(event: &Event) -> Option<String> {
     let clipboard: DataTransfer = Reflect::get(event, &"clipboardData".into()).ok()?.dyn_into().ok()?;
@@ -408,10 +402,4 @@ fn looks_like_lesson(text: &str) -> bool {
         ["goal", "button", "hide", "show"].iter().any(|keyword| word.eq_ignore_ascii_case(keyword))
     };
     text.lines().map(str::trim_start).any(|line| line.starts_with(['>', '?', '!']) || has_keyword(line))
-}
-
-/// Returns the data of a drag event if it carries files.
-fn dragged_files(event: &Event) -> Option<DataTransfer> {
-    let dragged = event.dyn_ref::<DragEvent>()?.data_transfer()?;
-    dragged.types().includes(&"Files".into(), 0).then_some(dragged)
 }

@@ -9,7 +9,6 @@ use crate::page::common::dom::clipboard::{self, CopyResult};
 use crate::page::common::dom::generated_file::{Content, File};
 use crate::page::common::dom::url;
 use crate::page::common::job::{Job, Progress, RunningJob};
-use crate::page::common::message::take_once::TakeOnce;
 use crate::page::common::message::tools::ShareMsg;
 use crate::page::common::message::{Dialog, Msg, Selection};
 use crate::page::common::run_state::RunState;
@@ -27,6 +26,7 @@ use raftglass_view::learn::learning::Learning;
 use raftglass_view::learn::mode::has_single_run;
 use raftglass_view::share::first_input::FirstInput;
 use raftglass_view::share::saved_page::PageContent;
+use std::cell::Cell;
 use wasm_bindgen_futures::spawn_local;
 use web_page::Saving;
 use yew::{AttrValue, Callback, Html, NodeRef};
@@ -214,7 +214,7 @@ impl Share {
                 let (on, is_of_task) = (run.on.clone(), self.has_lesson);
                 spawn_local(async move {
                     let slot = RunSlot::new(is_of_task).await;
-                    on.emit(ShareMsg::RunSlot(TakeOnce::new(slot)).into());
+                    on.emit(ShareMsg::RunSlot(Cell::new(Some(slot))).into());
                 });
             }
             (ShareMsg::RunSlot(slot), _) => {

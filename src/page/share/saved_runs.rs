@@ -16,7 +16,6 @@ use raftglass_view::learn::task::TaskNote;
 use raftglass_view::share::run_name::{number_equal_names, run_name};
 use std::cmp::Ordering;
 use std::rc::Rc;
-use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlInputElement};
 use yew::{AttrValue, Callback, Event, Html, MouseEvent, TargetCast as _, html};
 
@@ -181,9 +180,7 @@ fn saved_run_row(run: &SavedRun, on: &Callback<Msg>) -> Html {
 /// Returns the checkboxes that match `pseudo_class`, in the list of saved runs around `element`.
 fn checkboxes(element: &Element, pseudo_class: &str) -> Vec<HtmlInputElement> {
     let list = element.closest(".saved").ok().flatten();
-    let found = list.and_then(|list| list.query_selector_all(&format!(".runs input{pseudo_class}")).ok());
-    let nodes = found.iter().flat_map(|found| (0..found.length()).filter_map(|index| found.get(index)));
-    nodes.filter_map(|node| node.dyn_into().ok()).collect()
+    list.map(|list| query::find_all(&list, &format!(".runs input{pseudo_class}"))).unwrap_or_default()
 }
 
 fn select_all(event: Event) {

@@ -1,7 +1,7 @@
 //! The dialog that shows a lesson's storyboard, and saves or prints it.
 
 use crate::page::common::dom::generated_file::{Content, File};
-use crate::page::common::dom::url;
+use crate::page::common::dom::{js, url};
 use crate::page::common::job::{Job, Progress, RunningJob};
 use crate::page::common::message::Msg;
 use crate::page::common::message::tools::StoryboardMsg;
@@ -152,8 +152,7 @@ impl StoryboardDialog {
 fn adopt_style(window: &Window) -> Option<bool> {
     let constructor: Function = Reflect::get(window, &"CSSStyleSheet".into()).ok()?.unchecked_into();
     let sheet = Reflect::construct(&constructor, &Array::new()).ok()?;
-    let replace: Function = Reflect::get(&sheet, &"replaceSync".into()).ok()?.unchecked_into();
-    replace.call1(&sheet, &STYLE.into()).ok()?;
+    js::call(&sheet, "replaceSync", &[&STYLE.into()])?;
     let document = Reflect::get(window, &"document".into()).ok()?;
     Reflect::set(&document, &"adoptedStyleSheets".into(), &Array::of1(&sheet)).ok()
 }

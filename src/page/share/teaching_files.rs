@@ -1,16 +1,15 @@
 //! Recognizes lists of result codes and saved pages among the files that are dropped, picked or pasted.
 
+use crate::page::common::dom::files::bytes_of;
 use crate::page::common::message::exits::can_leave;
 use crate::page::common::message::open_request::OpenRequest;
 use crate::page::learn::url_script;
-use js_sys::Uint8Array;
 use raftglass_embed::{self as embed, Options};
 use raftglass_run::share::{FromFile, MAX_FILE_BYTES, from_graded_file};
 use raftglass_text::cli;
 use raftglass_text::share::{grading, web_page};
 use raftglass_view::share::grading::{Table, contains_code};
 use raftglass_view::share::saved_page::PageContent;
-use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
 pub enum TeachingFile {
@@ -36,10 +35,7 @@ pub async fn read(file: &File) -> Result<TeachingFile, String> {
     let bytes = match file.size() > MAX_FILE_BYTES as f64 {
         true if is_table => return Err(cli::too_long(MAX_FILE_BYTES)),
         true => Vec::new(),
-        false => JsFuture::from(file.array_buffer())
-            .await
-            .map(|buffer| Uint8Array::new(&buffer).to_vec())
-            .unwrap_or_default(),
+        false => bytes_of(file).await.unwrap_or_default(),
     };
     Ok(match PageContent::read(&bytes)? {
         None if is_table || extension != "raft" && is_list(&bytes) => {

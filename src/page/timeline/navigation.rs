@@ -21,7 +21,7 @@ impl Timeline {
         let switch = self.access.advance(run.session, elapsed_ms, speed, scripted);
         self.on_switch(run, switch);
         if past && !run.session.is_past() {
-            self.announce(text::PAST_ENDS.to_string());
+            self.announcement = text::PAST_ENDS.into();
         }
         self.update_tracks(run);
         if self.has_pending_work() {
@@ -112,9 +112,9 @@ impl Timeline {
             (false, true) => {
                 self.was_playing = playing;
                 run.playback.playing = false;
-                self.announce(text::past_begins(run.session.now()));
+                self.announcement = text::past_begins(run.session.now()).into();
             }
-            (true, false) => self.announce(text::PAST_ENDS.to_string()),
+            (true, false) => self.announcement = text::PAST_ENDS.into(),
             (true, true) => run.playback.playing = false,
             (false, false) => {}
         }
@@ -123,10 +123,6 @@ impl Timeline {
             self.stale |= followed != window;
             self.zoom = Some(followed);
         }
-    }
-
-    fn announce(&mut self, sentence: String) {
-        self.announcement = sentence.into();
     }
 
     /// Returns from the past to the latest state of the active branch, and resumes playback if the run was
@@ -235,7 +231,7 @@ impl Timeline {
         let nearest = if forward { found.min_by_key(key) } else { found.max_by_key(key) };
         match nearest.copied() {
             Some(mark) => self.go_to_mark(run, &mark),
-            None => self.announce(text::no_more(kind, forward)),
+            None => self.announcement = text::no_more(kind, forward).into(),
         }
     }
 
@@ -243,6 +239,6 @@ impl Timeline {
         let record = self.access.head(run.session).record();
         let (until, sentence) = (mark.until(record), labels::mark(mark, 1, record));
         self.seek(run, until);
-        self.announce(sentence);
+        self.announcement = sentence.into();
     }
 }

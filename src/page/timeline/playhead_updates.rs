@@ -4,7 +4,7 @@
 use super::PastAccess;
 use super::drawing::Drawing;
 use crate::page::common::dom::measure::SizeObserver;
-use crate::page::common::dom::query::set_style;
+use crate::page::common::dom::query::{focused, set_style};
 use crate::page::common::dom::wheel::{self, WheelInput};
 use crate::page::common::message::timeline::TimelineMsg;
 use crate::page::common::run_state::RunState;
@@ -96,8 +96,7 @@ impl Painter {
 
     /// Opens the branches dialog once it is rendered, and keeps the focus inside it.
     fn show_dialog(&self) {
-        let dialog = self.dialog.get().and_then(|node| node.dyn_into::<HtmlDialogElement>().ok());
-        let Some(dialog) = dialog else { return };
+        let Some(dialog) = self.dialog.cast::<HtmlDialogElement>() else { return };
         // The browser reports Escape a frame late, so a closed dialog must not be opened again.
         if !dialog.has_attribute(SHOWN_ATTRIBUTE) {
             dialog.set_attribute(SHOWN_ATTRIBUTE, "").ok();
@@ -107,11 +106,10 @@ impl Painter {
             return;
         }
         // The pressed button may be gone or disabled now: move the focus to what replaced it.
-        let focused = dialog.owner_document().and_then(|document| document.active_element());
         let lost = |focused: Element| {
             !dialog.contains(Some(&focused)) || focused.matches(":disabled").unwrap_or_default()
         };
-        if focused.is_none_or(lost) {
+        if focused().is_none_or(lost) {
             let next =
                 dialog.query_selector(".tl-actions input, [role=alert] button:last-child").ok().flatten();
             match next.and_then(|next| next.dyn_into::<HtmlElement>().ok()) {
@@ -135,9 +133,7 @@ impl StripElements {
             ahead.remove_attribute("width").ok();
         }
         if let Some(page) = &self.page {
-            let result =
-                if past { page.set_attribute("data-past", "") } else { page.remove_attribute("data-past") };
-            result.ok();
+            page.toggle_attribute_with_force("data-past", past).ok();
         }
     }
 

@@ -2,12 +2,12 @@
 
 use super::reader;
 use crate::page::common::dom::fetch;
+use crate::page::common::dom::files::{response_file, text_file};
 use crate::page::common::message::Msg;
 use crate::page::common::message::imports::ImportMsg;
-use crate::page::common::message::take_once::TakeOnce;
 use gloo_timers::future::TimeoutFuture;
-use js_sys::{Array, Uint8Array};
 use raftglass_text::traces as text;
+use std::cell::Cell;
 use std::rc::{Rc, Weak};
 use wasm_bindgen::JsCast as _;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -42,7 +42,7 @@ pub fn open(on: &Callback<Msg>) -> Option<Watch> {
     }
     spawn_local(async move {
         if let Some((OK, response)) = get("trace?known=0").await
-            && let Some(file) = to_file(response, &name).await
+            && let Some(file) = response_file(response, &name).await
         {
             on.emit(ImportMsg::File(file).into());
         }
@@ -57,11 +57,11 @@ async fn poll(name: String, on: Callback<Msg>, watch: Weak<()>) {
     while watch.strong_count() > 0 {
         match get(&format!("trace?known={known_bytes}")).await {
             Some((OK, response)) => {
-                let Some(file) = to_file(response, &name).await else { return };
+                let Some(file) = response_file(response, &name).await else { return };
                 known_bytes = file.size() as u32;
                 let watched = watch.clone();
                 let contents = reader::parse(&file, Rc::new(move |_, _| watched.strong_count() > 0)).await;
-                on.emit(ImportMsg::Grown(TakeOnce::new(contents)).into());
+                on.emit(ImportMsg::Grown(Cell::new(Some(contents))).into());
             }
             Some((UNCHANGED, _)) if known_bytes == 0 && !notified => {
                 notified = true;
@@ -76,17 +76,11 @@ async fn poll(name: String, on: Callback<Msg>, watch: Weak<()>) {
 
 /// Fetches the example, a small trace that contains a fault.
 pub async fn fetch_example() -> Option<File> {
-    let text = fetch::text("traces/example.jsonl").await?;
-    File::new_with_str_sequence(&Array::of1(&text.into()), "example.jsonl").ok()
+    text_file(&fetch::text("traces/example.jsonl").await?, "example.jsonl")
 }
 
 /// Sends a GET request and returns the HTTP status and the response.
 async fn get(url: &str) -> Option<(u16, Response)> {
     let response: Response = JsFuture::from(window()?.fetch_with_str(url)).await.ok()?.dyn_into().ok()?;
     Some((response.status(), response))
-}
-
-async fn to_file(response: Response, name: &str) -> Option<File> {
-    let bytes = Uint8Array::new(&JsFuture::from(response.array_buffer().ok()?).await.ok()?);
-    File::new_with_buffer_source_sequence(&Array::of1(&bytes), name).ok()
 }

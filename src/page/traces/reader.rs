@@ -4,16 +4,15 @@ use super::log_output_view::NotesView;
 use super::report::TraceView;
 use crate::page::common::browser::ProgressCallback;
 use crate::page::common::chunks::fetched_with;
+use crate::page::common::dom::files::bytes_of;
 use crate::page::common::dom::{site_file, style_sheet};
 use crate::page::common::job::{Job, Progress};
 use crate::page::common::message::imports::ParsedFile;
-use js_sys::Uint8Array;
 use raftglass_run::share::{is_foreign, resembles_script};
 use raftglass_text::traces::not_read;
 use raftglass_trace::{File, Judgement, MAX_TRACE_BYTES, Unreadable};
 use raftglass_view::traces::oversized_file_error;
 use std::pin::Pin;
-use wasm_bindgen_futures::JsFuture;
 
 /// A function that parses and checks a trace, given the file's bytes, its name and a progress callback.
 type TraceReader = fn(Vec<u8>, String, ProgressCallback) -> Pin<Box<dyn Future<Output = ParsedFile>>>;
@@ -32,12 +31,12 @@ pub async fn parse(file: &web_sys::File, on_progress: ProgressCallback) -> Parse
     let Ok(beginning) = file.slice_with_i32_and_i32(0, MAX_TRACE_BYTES as i32 + 1) else {
         return ParsedFile::NotATrace;
     };
-    let Ok(bytes) = JsFuture::from(beginning.array_buffer()).await else { return ParsedFile::NotATrace };
+    let Some(bytes) = bytes_of(&beginning).await else { return ParsedFile::NotATrace };
     let (Some(read), Some(())) = (fetch_trace().await.ok(), style_sheet::fetch(&["trace.css"]).await) else {
         site_file::report_failure();
         return ParsedFile::NotFetched;
     };
-    read(Uint8Array::new(&bytes).to_vec(), file.name(), on_progress).await
+    read(bytes, file.name(), on_progress).await
 }
 
 /// Parses and checks a trace, or a file of log output or tester annotations, and creates its viewer. This is

@@ -7,6 +7,7 @@ mod quiz;
 mod side_by_side;
 
 use crate::page::common::dom::key_press::KeyPress;
+use crate::page::common::dom::query::find;
 use crate::page::common::message::Msg;
 use crate::page::common::message::imports::{
     AttachResult, ImportMsg, TraceMode, TraceMsg, TraceViewer, ViewerState,
@@ -21,7 +22,6 @@ use raftglass_trace::{Judgement, Note, Notes, Source, Test, TestOutcome, Trace};
 use raftglass_view::traces::{Playback, ReplayScript, first_renamed, names_on_page};
 use std::mem;
 use std::rc::Rc;
-use web_sys::window;
 use yew::{AttrValue, Callback, Html, KeyboardEvent, html};
 
 /// The viewer for a trace of another Raft implementation, with the checker's verdict on each test.
@@ -49,10 +49,7 @@ pub struct TraceView {
 
 /// Scrolls the viewer to its top.
 pub fn scroll_to_top() {
-    let document = window().and_then(|window| window.document());
-    if let Some(finding) = document.and_then(|document| document.query_selector(".finding").ok().flatten()) {
-        finding.set_scroll_top(0);
-    }
+    find(".finding").inspect(|finding| finding.set_scroll_top(0));
 }
 
 impl TraceViewer for TraceView {

@@ -4,10 +4,10 @@ use super::source_events::SourceMsg;
 use super::{editor, source_events};
 use crate::page::common::browser::{self, WebStorage, backup};
 use crate::page::common::dom::clock::unix_ms;
+use crate::page::common::dom::files::bytes_of;
 use crate::page::common::dom::generated_file::{Content, File};
 use crate::page::common::widgets::download;
 use gloo_events::EventListener;
-use js_sys::Uint8Array;
 use raftglass_node::store::{Storage, StorageError};
 use raftglass_run::program::{
     FileError, MAX_PROGRAM_BYTES, Program, Reason, SaveError, WRITE_RAFT, decode_file, is_large_deletion,
@@ -15,7 +15,7 @@ use raftglass_run::program::{
 use raftglass_text::write_raft::workbench;
 use raftglass_text::{self as text, Label};
 use std::sync::Arc;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
 use yew::{Callback, Event, NodeRef};
 
@@ -207,8 +207,7 @@ async fn read_file(file: web_sys::File) -> Option<Result<String, FileError>> {
     if file.size() > MAX_PROGRAM_BYTES as f64 {
         return Some(Err(FileError::TooLarge));
     }
-    let buffer = JsFuture::from(file.array_buffer()).await.ok()?;
-    Some(decode_file(&Uint8Array::new(&buffer).to_vec()))
+    Some(decode_file(&bytes_of(&file).await?))
 }
 
 /// An empty storage that rejects all writes, for a browser that denies access to localStorage.

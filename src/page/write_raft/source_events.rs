@@ -1,13 +1,13 @@
 //! The browser events that concern the program: other tabs' writes, dropped files, and leaving the page.
 
 use crate::page::common::browser::storage_change;
+use crate::page::common::dom::files::dragged_files;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use js_sys::Reflect;
 use raftglass_run::program::{FileError, WRITE_RAFT};
 use raftglass_view::learn::progress::LabPart;
 use std::sync::Arc;
-use wasm_bindgen::JsCast as _;
-use web_sys::{DragEvent, Event, HtmlElement, window};
+use web_sys::{Event, HtmlElement, window};
 use yew::{AttrValue, Callback};
 
 #[derive(Clone)]
@@ -73,10 +73,7 @@ fn storage_message(event: &Event) -> Option<SourceMsg> {
 
 /// Takes dragged files away from the editor and the app, and opens the first one when it is dropped.
 fn dropped_file(event: &Event) -> Option<SourceMsg> {
-    let dragged = event.dyn_ref::<DragEvent>()?.data_transfer()?;
-    if !dragged.types().includes(&"Files".into(), 0) {
-        return None;
-    }
+    let dragged = dragged_files(event)?;
     event.prevent_default();
     event.stop_propagation();
     dragged.files()?.get(0).filter(|_| event.type_() == "drop").map(SourceMsg::Open)

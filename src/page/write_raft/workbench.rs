@@ -6,6 +6,7 @@ use super::source::Source;
 use super::source_events::SourceMsg;
 use super::tests_panel::TestsPanel;
 use super::{Props, back_button, editor, source_controls, source_events, versions};
+use crate::page::common::dom::query;
 use crate::page::common::languages;
 use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::widgets::buttons::icon_button;
@@ -17,7 +18,7 @@ use raftglass_text::{self as text, Label};
 use raftglass_view::learn::progress::LabPart;
 use std::cell::RefCell;
 use std::rc::Rc;
-use web_sys::{HtmlElement, window};
+use web_sys::HtmlElement;
 use yew::{AttrValue, Callback, Component, Context, Html, InputEvent, NodeRef, html};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -137,9 +138,7 @@ impl Component for Workbench {
         } else {
             text::NAME.to_string()
         };
-        if let Some(document) =
-            window().and_then(|window| window.document()).filter(|page| page.title() != title)
-        {
+        if let Some(document) = query::document().filter(|page| page.title() != title) {
             document.set_title(&title);
         }
     }

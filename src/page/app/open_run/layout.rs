@@ -113,7 +113,7 @@ impl OpenRun {
             is_playable: self.is_playable(),
             has_servers: !self.ring.servers.is_empty(),
             has_card: self.reason().is_some() || self.tools_status().has_card,
-            ..Screen::EMPTY
+            ..Screen::default()
         }
     }
 

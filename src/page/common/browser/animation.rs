@@ -1,5 +1,6 @@
 //! The page's only `requestAnimationFrame` loop.
 
+use crate::page::common::dom::query::is_in_iframe;
 use gloo_events::EventListener;
 use raftglass_run::Pace;
 use std::cell::{Cell, RefCell};
@@ -121,8 +122,7 @@ impl Inner {
     }
 
     fn observe_visibility(self: &Rc<Inner>) -> Option<VisibilityObserver> {
-        let in_iframe = self.window.parent().ok()?.is_some_and(|parent| parent != self.window);
-        let root = self.document.document_element().filter(|_| in_iframe)?;
+        let root = self.document.document_element().filter(|_| is_in_iframe())?;
         let inner: Weak<Inner> = Rc::downgrade(self);
         let closure = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
             let last = entries.pop().unchecked_into::<IntersectionObserverEntry>();

@@ -7,7 +7,8 @@ use super::page_session::{
 use super::task_runs::new_task_run_id;
 use super::web_storage::WebStorage;
 use super::{rescue, wait};
-use js_sys::{Reflect, Uint8Array};
+use crate::page::common::dom::files::bytes_of;
+use js_sys::Reflect;
 use raftglass_node::store::StorageError;
 use raftglass_run::RunId;
 use raftglass_run::share::{
@@ -16,7 +17,6 @@ use raftglass_run::share::{
 };
 use raftglass_script::script::Script;
 use wasm_bindgen::JsCast as _;
-use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
 /// The source of an imported run.
@@ -87,8 +87,7 @@ async fn decode(source: ImportSource) -> Result<(FromFile, Option<Script>), Shar
         }
         ImportSource::File(file) if file.size() > MAX_FILE_BYTES as f64 => Err(ShareError::TooLarge),
         ImportSource::File(file) => {
-            let bytes = JsFuture::from(file.array_buffer()).await.map_err(|_| ShareError::NotRead)?;
-            let bytes = Uint8Array::new(&bytes).to_vec();
+            let bytes = bytes_of(&file).await.ok_or(ShareError::NotRead)?;
             let contents = from_file(&bytes)?;
             let script = match &contents {
                 FromFile::Script(script) => Some(script.clone()).filter(Script::is_for_readers),
@@ -100,7 +99,6 @@ async fn decode(source: ImportSource) -> Result<(FromFile, Option<Script>), Shar
 }
 
 /// A new, locked run ID in localStorage under which an imported run can be saved.
-#[derive(Debug)]
 pub struct RunSlot {
     storage: WebStorage,
     run: RunId,

@@ -1,31 +1,23 @@
 //! The page's lifecycle: detecting a new version, reloading, and the last chance to save before unload.
 
+use crate::page::common::dom::js;
 use gloo_events::EventListener;
-use js_sys::{Function, Promise, Reflect};
+use js_sys::global;
 use std::cell::RefCell;
 use std::rc::Rc;
-use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::JsFuture;
+use wasm_bindgen::JsValue;
 
 /// Returns whether the web server has a newer version of the page, in which case this version's chunks may be
 /// gone. The check is done by `www/boot.js`.
 pub async fn is_outdated() -> bool {
-    async fn query_loader() -> Option<bool> {
-        let check = Reflect::get(&js_sys::global(), &"raftglassIsOutdated".into()).ok()?;
-        let promise = check.dyn_into::<Function>().ok()?.call0(&JsValue::UNDEFINED).ok()?;
-        JsFuture::from(promise.dyn_into::<Promise>().ok()?).await.ok()?.as_bool()
-    }
-    query_loader().await.unwrap_or(false)
+    js::call_async(&global(), "raftglassIsOutdated", &[]).await.is_some_and(|answer| answer == true)
 }
 
 /// Rejects the host page's pending call with an error message, because the code that handles calls could not
 /// be loaded. The host page may call again.
 pub fn reject_host_call(message: &str) {
-    let callback = Reflect::get(&js_sys::global(), &"raftglassCannotAnswer".into());
-    if let Some(callback) = callback.ok().and_then(|callback| callback.dyn_into::<Function>().ok()) {
-        // The host page may be gone.
-        let _ = callback.call2(&JsValue::UNDEFINED, &message.into(), &"next".into());
-    }
+    // The host page may be gone.
+    js::call(&global(), "raftglassCannotAnswer", &[&message.into(), &"next".into()]);
 }
 
 /// Reloads the page, after setting the URL's fragment if one is given.

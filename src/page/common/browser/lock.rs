@@ -3,19 +3,22 @@
 
 use super::web_storage::{Area, WebStorage};
 use super::{random, wait};
+use crate::page::common::dom::clock::unix_ms;
+use crate::page::common::dom::js::{self, property};
+use crate::page::common::dom::query;
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
-use js_sys::{Function, Object, Promise, Reflect};
+use gloo_timers::future::TimeoutFuture;
+use js_sys::{Function, Reflect};
 use raftglass_run::{Lease, Permit, RunId};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
+use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;
-use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Window;
 
 /// The result of an attempt to acquire a run's lock.
-#[derive(Debug)]
 pub enum Locked {
     /// This tab has acquired the lock.
     Here(TabLock),
@@ -26,14 +29,12 @@ pub enum Locked {
 /// The exclusive right to write a run. It is released when dropped and on `pagehide`.
 ///
 /// A page that is restored from the back-forward cache reloads, because another tab may have written the run.
-#[derive(Debug)]
 pub struct TabLock {
     /// The underlying lock; `None` after `pagehide`.
     kind: Rc<RefCell<Option<LockKind>>>,
     _listeners: [EventListener; 2],
 }
 
-#[derive(Debug)]
 enum LockKind {
     /// A lock of the Web Locks API.
     Web { _lock: WebLock },
@@ -92,7 +93,7 @@ pub async fn lock(run: &RunId, storage: &WebStorage) -> Locked {
         if let Locked::Here(lock) = try_lock(run, storage).await {
             return Locked::Here(lock);
         }
-        wait::sleep_ms(LOCK_RETRIES.1).await;
+        TimeoutFuture::new(LOCK_RETRIES.1).await;
     }
     try_lock(run, storage).await
 }
@@ -114,20 +115,16 @@ pub(super) async fn try_lock(run: &RunId, storage: &WebStorage) -> Locked {
 /// Tries to acquire a Web Lock. Returns `None` if Web Locks are unavailable or denied.
 async fn web_lock(name: &str) -> Option<Locked> {
     let locks = property(&property(web_sys::window()?.as_ref(), "navigator")?, "locks")?;
-    let request: Function = property(&locks, "request")?.dyn_into().ok()?;
-    let options = Object::new();
-    Reflect::set(&options, &"ifAvailable".into(), &true.into()).ok()?;
+    let options = js::object(&[("ifAvailable", true.into())]);
 
     let (decision, resolve) = wait::promise()?;
     let held = Rc::new(RefCell::new(None));
     let callback = lock_callback(resolve.clone(), Rc::clone(&held));
-    let request_promise = request.call3(&locks, &name.into(), &options, &callback).ok()?;
-    let request_promise: Promise = request_promise.dyn_into().ok()?;
+    let request = js::call(&locks, "request", &[&name.into(), &options, &callback])?;
     // The request's promise settles when the lock is released. It is rejected earlier only if the browser
     // denies locks.
     let denied = Closure::once(move |_: JsValue| call(&resolve, &JsValue::NULL)).into_js_value();
-    let catch: Function = property(&request_promise, "catch")?.dyn_into().ok()?;
-    catch.call1(&request_promise, &denied).ok()?;
+    js::call(&request, "catch", &[&denied])?;
 
     let granted = JsFuture::from(decision).await.ok()?.as_bool()?;
     let release = held.take();
@@ -142,7 +139,7 @@ async fn web_lock(name: &str) -> Option<Locked> {
 /// `held`.
 fn lock_callback(resolve: Function, held: Rc<RefCell<Option<Function>>>) -> JsValue {
     Closure::once(move |lock: JsValue| -> JsValue {
-        if lock.is_null() || lock.is_undefined() {
+        if lock.is_null_or_undefined() {
             call(&resolve, &JsValue::FALSE);
             return JsValue::UNDEFINED;
         }
@@ -159,13 +156,7 @@ fn call(function: &Function, argument: &JsValue) {
     let _ = function.call1(&JsValue::UNDEFINED, argument);
 }
 
-/// Returns a property of a JavaScript object, or `None` if it is undefined or null.
-fn property(object: &JsValue, name: &str) -> Option<JsValue> {
-    Reflect::get(object, &name.into()).ok().filter(|value| !value.is_undefined() && !value.is_null())
-}
-
 /// A held Web Lock. Dropping it calls the function that releases the lock.
-#[derive(Debug)]
 struct WebLock(Function);
 
 impl Drop for WebLock {
@@ -180,18 +171,17 @@ async fn acquire_lease(run: &RunId, storage: &WebStorage) -> Option<TabLock> {
     // Without randomness all tabs would have the same ID and mistake each other's lease for their own, so
     // fail instead.
     let lease = Lease::new(run, random::bits()?);
-    if !lease.is_free(storage, wait::now()) {
+    if !lease.is_free(storage, unix_ms()) {
         return None;
     }
     // Create the guard before waiting, because the page may be unloaded at any time.
     let lock = TabLock::new(LockKind::Lease(LeaseGuard::start(lease, storage.clone())))?;
     // Another tab may have claimed the lease at the same time; the last writer wins.
-    wait::sleep_ms(Lease::SETTLE_MS.unsigned_abs()).await;
+    TimeoutFuture::new(Lease::SETTLE_MS.unsigned_abs()).await;
     lock.is_held().then_some(lock)
 }
 
 /// A guard that renews a lease periodically and releases it when dropped.
-#[derive(Debug)]
 struct LeaseGuard {
     claim: Rc<Claim>,
     _renewal_timer: Interval,
@@ -199,7 +189,6 @@ struct LeaseGuard {
 }
 
 /// This tab's claim on a lease.
-#[derive(Debug)]
 struct Claim {
     lease: Lease,
     storage: WebStorage,
@@ -209,7 +198,7 @@ struct Claim {
 
 impl LeaseGuard {
     fn start(lease: Lease, storage: WebStorage) -> LeaseGuard {
-        let document = web_sys::window().and_then(|window| window.document());
+        let document = query::document();
         let claim = Rc::new(Claim { lease, storage, expiry_ms: Cell::new(None) });
         claim.is_held();
         let renewed = claim.clone();
@@ -228,7 +217,7 @@ impl Claim {
     /// another tab holds it, so that runs can still be opened and deleted.
     fn is_held(&self) -> bool {
         let mut storage = self.storage.clone();
-        let now = wait::now();
+        let now = unix_ms();
         if let Some(expiry) = self.expiry_ms.get() {
             self.lease.restore(&mut storage, now, expiry);
             return self.lease.is_mine(&storage);
@@ -242,7 +231,7 @@ impl Claim {
     fn renew(&self, is_hidden: bool) {
         let renew = if is_hidden { Lease::renew_hidden } else { Lease::renew };
         let life = if is_hidden { Lease::HIDDEN_LIFE_MS } else { Lease::LIFE_MS };
-        let now = wait::now();
+        let now = unix_ms();
         if self.is_held() && renew(&self.lease, &mut self.storage.clone(), now) {
             self.expiry_ms.set(Some(now + life));
         } else if self.expiry_ms.get().is_some() {
@@ -260,7 +249,6 @@ impl Drop for LeaseGuard {
 
 /// Locks a run in sessionStorage with a property of this frame's window, which disappears with the frame. sessionStorage cannot
 /// hold the lock, because it is copied with its tab.
-#[derive(Debug)]
 struct FrameLock {
     window: Window,
     name: JsValue,

@@ -3,12 +3,14 @@
 
 use super::page_session::last_run_of_tab;
 use super::web_storage::{Area, WebStorage};
-use super::{failed_writes, random, wait};
-use js_sys::{Array, Function, Promise, Reflect, Uint8Array, global};
+use super::{failed_writes, random};
+use crate::page::common::dom::files::response_file;
+use crate::page::common::dom::js::call_async;
+use js_sys::{Reflect, global};
 use raftglass_node::store::{Storage as _, StorageError};
 use raftglass_text as text;
 use wasm_bindgen::{JsCast as _, JsValue};
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, Response};
 
 /// The sessionStorage key that identifies the tab's file. Its value is a random ID, a space, and the file's
@@ -27,32 +29,25 @@ fn cache_key(id: &str) -> String {
     format!("file-{id}")
 }
 
-/// Calls a method of the Cache API and awaits it. web-sys bindings would add to the first download.
-async fn call_async(target: &JsValue, method: &str, key: &str, value: &JsValue) -> Option<JsValue> {
-    let method: Function = Reflect::get(target, &method.into()).ok()?.dyn_into().ok()?;
-    let promise: Promise = method.call2(target, &key.into(), value).ok()?.dyn_into().ok()?;
-    JsFuture::from(promise).await.ok()
-}
-
 fn caches() -> JsValue {
     Reflect::get(&global(), &"caches".into()).unwrap_or_default()
 }
 
 async fn cache() -> Option<JsValue> {
-    call_async(&caches(), "open", CACHE_NAME, &JsValue::UNDEFINED).await
+    call_async(&caches(), "open", &[&CACHE_NAME.into()]).await
 }
 
 /// Caches the open file so that it can be restored after a reload. Has no effect if the Cache API is
 /// unavailable.
 pub fn keep_file(file: &File) {
-    let (file, id) = (file.clone(), random::bits().unwrap_or_else(wait::now).to_string());
+    let (file, id) = (file.clone(), random::random_bits().to_string());
     let entry = format!("{id} {}", file.name()).into();
     let result = WebStorage::open(Area::Session).and_then(|mut storage| storage.set(SESSION_KEY, &entry));
     failed_writes::check(result, text::OPEN_FILE_NOT_SAVED);
     spawn_local(async move {
-        call_async(&caches(), "delete", CACHE_NAME, &JsValue::UNDEFINED).await;
+        call_async(&caches(), "delete", &[&CACHE_NAME.into()]).await;
         if let (Some(cache), Ok(response)) = (cache().await, Response::new_with_opt_blob(Some(&file)))
-            && call_async(&cache, "put", &cache_key(&id), &response).await.is_none()
+            && call_async(&cache, "put", &[&cache_key(&id).into(), &response]).await.is_none()
         {
             failed_writes::check(
                 Err(StorageError::Failed("Cache API".to_owned())),
@@ -71,10 +66,8 @@ pub fn has_kept_file() -> bool {
 /// Returns the file that the tab had open before the reload, if it is still cached.
 pub async fn kept_file() -> Option<File> {
     let (key, name) = cached_entry()?;
-    let response = call_async(&cache().await?, "match", &key, &JsValue::UNDEFINED).await?;
-    let response: Response = response.dyn_into().ok()?;
-    let bytes = Uint8Array::new(&JsFuture::from(response.array_buffer().ok()?).await.ok()?);
-    File::new_with_buffer_source_sequence(&Array::of1(&bytes), &name).ok()
+    let response = call_async(&cache().await?, "match", &[&key.into()]).await?;
+    response_file(response.dyn_into().ok()?, &name).await
 }
 
 /// Removes the tab's file from the cache.
@@ -85,7 +78,7 @@ pub fn forget_file() {
     }
     spawn_local(async move {
         if let Some(cache) = cache().await {
-            call_async(&cache, "delete", &key, &JsValue::UNDEFINED).await;
+            call_async(&cache, "delete", &[&key.into()]).await;
         }
     });
 }

@@ -5,6 +5,7 @@ use super::random::random_bits;
 use super::web_storage::{Area, WebStorage};
 use super::{failed_writes, rescue, task_runs, wait};
 use crate::page::common::browser::task_runs::Browser;
+use gloo_timers::future::TimeoutFuture;
 use raftglass_node::store::Storage as _;
 use raftglass_run::saved_run::{self, Unreadable};
 use raftglass_run::{
@@ -293,7 +294,7 @@ impl RunInOtherTab {
     /// tab is visible, so that a reload of the other tab does not count.
     pub async fn is_free(&self) -> bool {
         let poll = async || {
-            wait::sleep_ms(1_000).await;
+            TimeoutFuture::new(1_000).await;
             wait::next_frame().await;
             matches!(lock::try_lock(&self.0.run, &self.0.storage).await, Locked::Here(_))
         };

@@ -15,5 +15,5 @@ pub(super) fn bits() -> Option<u64> {
 
 /// Returns 64 random bits, or the current time if the browser has no source of randomness.
 pub(super) fn random_bits() -> u64 {
-    bits().unwrap_or_else(super::wait::now)
+    bits().unwrap_or_else(crate::page::common::dom::clock::unix_ms)
 }

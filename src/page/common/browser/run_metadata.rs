@@ -1,8 +1,10 @@
 //! Metadata of stored runs: when each was last open, and its lesson, challenge or exam question.
 
+use super::failed_writes;
 use super::web_storage::{Area, WebStorage};
-use super::{failed_writes, wait};
-use js_sys::{Date, Object, Reflect};
+use crate::page::common::dom::clock::unix_ms;
+use crate::page::common::dom::js;
+use js_sys::Date;
 use raftglass_node::store::Storage as _;
 use raftglass_run::{Header, RunId, run_names};
 use raftglass_text as text;
@@ -41,7 +43,7 @@ pub(super) const LAST_USED_KEY: &str = "used";
 
 /// Sets the run's last-used time to now.
 pub fn record_use(run: &RunId) {
-    set_run_note(run, LAST_USED_KEY, &wait::now().to_string());
+    set_run_note(run, LAST_USED_KEY, &unix_ms().to_string());
 }
 
 /// Returns the time at which a run was last open, in milliseconds since the Unix epoch, if known.
@@ -55,11 +57,7 @@ pub fn last_used(run: &RunId) -> Option<f64> {
 /// as `en`.
 #[must_use]
 pub fn format_date_time(milliseconds: f64, language: &str) -> String {
-    let style = Object::new();
-    for (part, length) in [("dateStyle", "medium"), ("timeStyle", "short")] {
-        // If this fails, the browser uses its default format.
-        let _ = Reflect::set(&style, &part.into(), &length.into());
-    }
+    let style = js::object(&[("dateStyle", "medium".into()), ("timeStyle", "short".into())]);
     Date::new(&JsValue::from_f64(milliseconds)).to_locale_string(language, &style).into()
 }
 

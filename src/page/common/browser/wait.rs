@@ -1,23 +1,12 @@
-//! Wall time, sleeping, and waiting for an animation frame.
+//! Waits for the event loop or for an animation frame.
 
 use gloo_timers::future::TimeoutFuture;
 use js_sys::{Function, Promise};
 use wasm_bindgen_futures::JsFuture;
 
-/// Returns the wall-clock time in milliseconds since the Unix epoch, which is the same in all tabs.
-#[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
-pub(super) fn now() -> u64 {
-    js_sys::Date::now() as u64
-}
-
-/// Sleeps for at least this many milliseconds.
-pub(super) async fn sleep_ms(duration_ms: u32) {
-    TimeoutFuture::new(duration_ms).await;
-}
-
 /// Yields to the browser's event loop.
 pub async fn yield_now() {
-    sleep_ms(0).await;
+    TimeoutFuture::new(0).await;
 }
 
 /// Waits for the next animation frame; a hidden tab has none.

@@ -1,8 +1,7 @@
 //! Copies the text of a field to the clipboard.
 
-use js_sys::{Function, Reflect};
-use wasm_bindgen::JsCast as _;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use super::js;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement, window};
 use yew::NodeRef;
 
@@ -27,12 +26,8 @@ pub fn copy(text: &str, field: &NodeRef, done: impl Fn(CopyResult) + 'static) {
 /// Writes text with the Clipboard API. Returns `None` if the API is missing, as outside a secure context, or
 /// is denied, as in an iframe.
 async fn to_clipboard(text: &str) -> Option<()> {
-    let navigator = window()?.navigator();
-    let clipboard = Reflect::get(&navigator, &"clipboard".into()).ok()?;
-    if clipboard.is_undefined() {
-        return None;
-    }
-    JsFuture::from(navigator.clipboard().write_text(text)).await.ok().map(drop)
+    let clipboard = js::property(&window()?.navigator(), "clipboard")?;
+    js::call_async(&clipboard, "writeText", &[&text.into()]).await.map(drop)
 }
 
 /// Selects a field's text and copies it with `execCommand`. The text stays selected. Returns `None` if
@@ -43,8 +38,6 @@ fn copy_selected(field: &NodeRef) -> Option<()> {
         Some(input) => input.select(),
         None => field.cast::<HtmlTextAreaElement>()?.select(),
     }
-    let document = window()?.document()?;
-    let copy = Reflect::get(&document, &"execCommand".into()).ok()?.dyn_into::<Function>().ok()?;
-    let copied = copy.call1(&document, &"copy".into()).ok()?;
+    let copied = js::call(&window()?.document()?.into(), "execCommand", &[&"copy".into()])?;
     copied.is_truthy().then_some(())
 }

@@ -6,7 +6,6 @@ pub fn now_ms() -> f64 {
 }
 
 /// Returns the time in milliseconds since the Unix epoch.
-#[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
 pub fn unix_ms() -> u64 {
     js_sys::Date::now() as u64
 }

@@ -1,17 +1,34 @@
 //! Finds, focuses, scrolls to and styles elements of the document.
 
 use super::measure::{viewport_bounds, zoom};
-use wasm_bindgen::JsCast as _;
-use web_sys::{Element, FocusOptions, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition, window};
+use wasm_bindgen::JsCast;
+use web_sys::{
+    Document, Element, FocusOptions, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition, window,
+};
+
+pub fn document() -> Option<Document> {
+    window()?.document()
+}
+
+/// Returns the `html` element.
+pub fn root() -> Option<Element> {
+    document()?.document_element()
+}
 
 /// Returns the first element that matches `selector`.
 pub fn find(selector: &str) -> Option<Element> {
-    window()?.document()?.query_selector(selector).ok()?
+    document()?.query_selector(selector).ok()?
+}
+
+/// Returns the descendants of `parent` that match `selector` and have the type `T`.
+pub fn find_all<T: JsCast>(parent: &Element, selector: &str) -> Vec<T> {
+    let Ok(nodes) = parent.query_selector_all(selector) else { return Vec::new() };
+    (0..nodes.length()).filter_map(|index| nodes.item(index)?.dyn_into().ok()).collect()
 }
 
 /// Returns the element that has the keyboard focus.
 pub fn focused() -> Option<Element> {
-    window()?.document()?.active_element()
+    document()?.active_element()
 }
 
 /// Focuses an HTML or SVG element, without scrolling a host page.
@@ -56,14 +73,13 @@ fn scroll_ancestors_to(element: &Element) {
     }
 }
 
-fn is_in_iframe() -> bool {
+pub fn is_in_iframe() -> bool {
     window().is_some_and(|window| window.parent().ok().flatten().is_some_and(|parent| parent != window))
 }
 
 /// Returns whether the page is in an iframe that does not have the focus.
 pub fn host_has_focus() -> bool {
-    let document = window().and_then(|window| window.document());
-    is_in_iframe() && document.is_some_and(|document| document.has_focus() != Ok(true))
+    is_in_iframe() && document().is_some_and(|document| document.has_focus() != Ok(true))
 }
 
 /// Sets a style property of an HTML element.

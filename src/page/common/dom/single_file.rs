@@ -1,6 +1,6 @@
 //! The web app as one HTML file, `raftglass.html`. `www/single_file/` packs and loads it.
 
-use super::site_file;
+use super::{js, site_file};
 use js_sys::{JSON, Object, Promise, Reflect};
 use raftglass_view::share::saved_page::PageContent;
 use wasm_bindgen::prelude::*;
@@ -59,15 +59,12 @@ pub async fn pack(content: Option<&PageContent>, title: Option<&String>) -> Resu
     };
     fields.extend(title.map(|title| ("title", title)));
     let packed = async {
-        let object = Object::new();
-        for (key, value) in fields {
-            Reflect::set(&object, &key.into(), &value.into())?;
-        }
-        let page = JsFuture::from(start_packing(&object)?).await?;
+        let fields: Vec<_> = fields.into_iter().map(|(name, value)| (name, value.into())).collect();
+        let page = JsFuture::from(start_packing(&js::object(&fields))?).await?;
         page.as_string().ok_or(page)
     };
     packed.await.map_err(|error| {
         site_file::report_failure();
-        error.dyn_ref::<js_sys::Error>().map(|error| error.message().into()).unwrap_or_default()
+        js::error_message(&error)
     })
 }

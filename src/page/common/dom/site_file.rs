@@ -1,5 +1,6 @@
 //! The site's internal files. Their URLs contain a hash, so an update of the site may remove them.
 
+use super::query::root;
 use crate::page::common::browser;
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
@@ -41,9 +42,5 @@ pub fn report_failure() {
 /// Returns whether the site was built without npm packages, which only a debug build allows: see
 /// `tools/site/site.sh`.
 pub fn lacks_npm_packages() -> bool {
-    if !cfg!(debug_assertions) {
-        return false;
-    }
-    let root = web_sys::window().and_then(|window| window.document()?.document_element());
-    root.is_some_and(|root| root.has_attribute("data-without-npm"))
+    cfg!(debug_assertions) && root().is_some_and(|root| root.has_attribute("data-without-npm"))
 }

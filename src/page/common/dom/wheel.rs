@@ -4,6 +4,7 @@
 //! clicked into the iframe, and to a page taller than its window until the element has the focus. With Ctrl,
 //! the element always gets them.
 
+use super::query::host_has_focus;
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Document, Element, WheelEvent};
@@ -64,9 +65,7 @@ pub fn listen(element: &Element, on_wheel: impl Fn(&WheelInput) + 'static) -> Ev
 /// the page is not an unfocused iframe.
 fn captures_wheel(element: &Element) -> Option<bool> {
     let document = element.owner_document()?;
-    let window = document.default_view()?;
-    let in_iframe = window.parent().ok()?.is_some_and(|parent| parent != window);
-    if in_iframe && !document.has_focus().unwrap_or_default() {
+    if host_has_focus() {
         return Some(false);
     }
     let focused = document.active_element().is_some_and(|focused| element.contains(Some(&focused)));

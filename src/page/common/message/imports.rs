@@ -2,15 +2,14 @@
 //! lazily.
 
 use super::Msg;
-use super::take_once::TakeOnce;
 use raftglass_raft::ServerId;
 use raftglass_trace::{Note, Notes};
 use raftglass_view::learn::script_start::TracedQuestion;
+use std::cell::Cell;
 use web_sys::File;
 use yew::{Callback, Html};
 
 /// A message about a file or link to import, handled by the `Inbox`.
-#[derive(Debug)]
 pub enum ImportMsg {
     /// The URL's fragment has changed.
     HashChange,
@@ -25,9 +24,9 @@ pub enum ImportMsg {
     /// Opens the example trace.
     OpenExample,
     /// A file was parsed as a trace.
-    Parsed(File, TakeOnce<ParsedFile>),
+    Parsed(File, Cell<Option<ParsedFile>>),
     /// A trace that is polled for changes has grown and was parsed again.
-    Grown(TakeOnce<ParsedFile>),
+    Grown(Cell<Option<ParsedFile>>),
     CloseTrace,
     /// The tab has moved to another history entry, or another run was opened. Closes the trace.
     Navigated,

@@ -6,7 +6,6 @@ use raftglass_view::learn::course::Step;
 pub use raftglass_view::learn::message::TaskMsg;
 
 /// A message for the Learn dialog.
-#[derive(Debug)]
 pub enum LearnMsg {
     /// Opens the first lesson of the course.
     StartCourse,
@@ -49,7 +48,6 @@ pub enum PrintMsg {
 }
 
 /// A message for the generator of printable exams. Lessons load neither the questions nor the zip writer.
-#[derive(Debug)]
 pub enum ExamMsg {
     /// Begins to generate a new exam, which is then downloaded with its answer key.
     Save,

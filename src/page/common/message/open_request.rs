@@ -7,20 +7,19 @@ use raftglass_sim::{Setup, World};
 use raftglass_text::Label;
 use raftglass_view::learn::script_start::{Launch, Placement, ScriptStart, Task};
 use std::cell::Cell;
-use std::fmt;
 use std::pin::Pin;
 use std::rc::Rc;
 use yew::Callback;
 
 /// A request to open a run. A later request cancels it.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct OpenRequest {
     pub source: RunSource,
     pub options: OpenOptions,
 }
 
 /// The source of the run that an [`OpenRequest`] opens.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub enum RunSource {
     /// The run that a visit to the page's URL starts with, ignoring any link in the fragment.
     Visit,
@@ -127,7 +126,7 @@ impl OpenRequest {
     pub fn fetched<F: Future<Output = OpenStepResult> + 'static>(
         fetch: impl Fn(Ticket) -> F + 'static,
     ) -> OpenRequest {
-        OpenRequest::new(RunSource::Fetched(Fetch::new(move |ticket| Box::pin(fetch(ticket)))))
+        OpenRequest::new(RunSource::Fetched(Rc::new(move |ticket| Box::pin(fetch(ticket)))))
     }
 
     /// Makes a request for a new task replace the saved run `run` in the same history entry, if a run is
@@ -223,12 +222,6 @@ impl OpenOptions {
     }
 }
 
-impl fmt::Debug for OpenOptions {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("OpenOptions")
-    }
-}
-
 /// A cancellation token. Only the most recently issued ticket is current.
 #[derive(Clone, Debug, Default)]
 pub struct Ticket {
@@ -264,8 +257,7 @@ impl Ticket {
 
 /// The asynchronous first step of opening a run, such as fetching a script. It may check its ticket to stop
 /// early.
-#[derive(Clone)]
-pub struct Fetch(Rc<dyn Fn(Ticket) -> Fetching>);
+pub type Fetch = Rc<dyn Fn(Ticket) -> Fetching>;
 
 /// A future for the result of an asynchronous step of opening a run.
 pub type Fetching = Pin<Box<dyn Future<Output = OpenStepResult>>>;
@@ -279,20 +271,4 @@ pub enum OpenStepResult {
     Aborted(Vec<ScriptProblem>),
     /// The code that opens the run could not be fetched.
     NotFetched,
-}
-
-impl Fetch {
-    pub fn new(begin: impl Fn(Ticket) -> Fetching + 'static) -> Fetch {
-        Fetch(Rc::new(begin))
-    }
-
-    pub fn begin(&self, ticket: Ticket) -> Fetching {
-        (self.0)(ticket)
-    }
-}
-
-impl fmt::Debug for Fetch {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Fetch")
-    }
 }

@@ -11,7 +11,6 @@ use raftglass_view::panels::network::knobs::Knob;
 use std::rc::Rc;
 
 /// A message for the space-time diagram.
-#[derive(Debug)]
 pub enum DiagramMsg {
     /// The drawing was resized to this width and height, in CSS pixels.
     Resize(f64, f64),
@@ -59,7 +58,6 @@ pub enum DiagramMsg {
 }
 
 /// A message for the list of events.
-#[derive(Debug)]
 pub enum EventsMsg {
     /// Shows or hides the events of one kind.
     ToggleKind(EventCategory),
@@ -92,14 +90,12 @@ pub enum EventsMsg {
 }
 
 /// A message for the panel of safety properties.
-#[derive(Debug)]
 pub enum InvariantsMsg {
     /// Continues the run despite the violation.
     Continue,
 }
 
 /// A message for the network panel.
-#[derive(Debug)]
 pub enum NetworkMsg {
     /// Moves a server to the other group of the planned partition.
     ToggleGroup(ServerId),
@@ -120,7 +116,6 @@ pub enum NetworkMsg {
 }
 
 /// A message for the rules panel, in which the user changes the rules of Figure 2.
-#[derive(Debug)]
 pub enum RulesMsg {
     /// Expands or collapses the choices of the rule with this index.
     Toggle(usize),
@@ -148,7 +143,6 @@ pub enum RulesMsg {
 }
 
 /// A message for the form that evaluates a question (a short script with a condition) over many random runs.
-#[derive(Debug)]
 pub enum QuestionMsg {
     Typed(String),
     /// Sets the range of election timeouts.
@@ -171,7 +165,6 @@ pub enum ExportFormat {
 
 /// A message for the script panel: its editor, and its listing of the run's actions. A playing script gets a
 /// [`TaskMsg`](super::learn::TaskMsg) instead.
-#[derive(Debug)]
 pub enum ScriptMsg {
     Show(ScriptTab),
     /// Copies the run's setup and actions into the editor, as a script.

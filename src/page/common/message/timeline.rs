@@ -8,7 +8,6 @@ use std::rc::Rc;
 
 /// A message for the timeline. Widths and `x` are in CSS pixels from the left edge of its strip (the seek
 /// bar). Seeking stays in the viewed branch.
-#[derive(Debug)]
 pub enum TimelineMsg {
     Resize(f64),
     /// The pointer was pressed on the seek bar or, if `pressed` is false, dragged along it.

@@ -1,7 +1,6 @@
 //! Messages to the tools: dialogs, context menus, presenter mode, the host page.
 
 use super::Selection;
-use super::take_once::TakeOnce;
 use crate::page::common::browser::RunSlot;
 use crate::page::common::dom::clipboard::CopyResult;
 use crate::page::common::dom::generated_file::File;
@@ -12,15 +11,14 @@ use raftglass_view::embedding::presenter_keys::Press;
 use raftglass_view::share::grading::Table;
 use raftglass_view::share::storyboard::Form;
 use raftglass_view::stage::menu_placement::Area;
+use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::Element;
 
 /// The changed options of the dialog that generates the HTML for embedding the page.
-#[derive(Debug)]
 pub struct EmbedMsg(pub Rc<Embedding>);
 
 /// A file whose download may have been blocked, for the fallback dialog.
-#[derive(Debug)]
 pub struct FileMsg(pub Rc<File>);
 
 /// A message for the connection to the host page, which embeds this page in an iframe.
@@ -52,14 +50,12 @@ pub struct MenuAnchor {
     pub opener: Option<Element>,
 }
 
-#[derive(Debug)]
 pub enum PaletteMsg {
     Run(String),
 }
 
-#[derive(Debug)]
 pub enum GradesMsg {
-    Open(TakeOnce<Table>),
+    Open(Cell<Option<Table>>),
     /// Adds a column to the students' columns or removes it, and grades again.
     ToggleColumn(usize),
     /// Switches whether codes of another key are graded with the current one, and grades again.
@@ -69,7 +65,6 @@ pub enum GradesMsg {
     Save,
 }
 
-#[derive(Debug)]
 pub enum StoryboardMsg {
     Form(Form),
     /// More steps have been drawn, or all of them.
@@ -80,7 +75,6 @@ pub enum StoryboardMsg {
     Save,
 }
 
-#[derive(Debug)]
 pub enum SvgExportMsg {
     /// Chooses the animation, or the still picture.
     Animate(bool),
@@ -101,7 +95,6 @@ pub enum PresenterMsg {
     Press(Press),
 }
 
-#[derive(Debug)]
 pub enum ShareMsg {
     /// More of the run has been exported, or all of it.
     Progressed,
@@ -121,5 +114,5 @@ pub enum ShareMsg {
     /// Saves a run from a link or file in this browser's storage.
     SaveInBrowser,
     /// The new run ID and lock for `SaveInBrowser` are ready, or the storage is unavailable.
-    RunSlot(TakeOnce<Result<RunSlot, StorageError>>),
+    RunSlot(Cell<Option<Result<RunSlot, StorageError>>>),
 }

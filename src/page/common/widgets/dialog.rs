@@ -16,10 +16,8 @@ const OPENED_ATTRIBUTE: &str = "data-seen";
 /// Closes all open dialogs, so that the browser restores the previous focus and the same dialog can be opened
 /// again.
 pub fn close() {
-    let document = web_sys::window().and_then(|window| window.document());
-    let next = || document.as_ref()?.query_selector("dialog[open], dialog[data-seen]").ok().flatten();
-    while let Some(dialog) = next().and_then(|dialog| dialog.dyn_into::<HtmlDialogElement>().ok()) {
-        dialog.close();
+    while let Some(dialog) = find("dialog[open], dialog[data-seen]") {
+        dialog.unchecked_ref::<HtmlDialogElement>().close();
         dialog.remove_attribute(OPENED_ATTRIBUTE).ok();
     }
 }

@@ -24,6 +24,8 @@ pub const EVENT: &str = "M4 10a2 2 0 1 0 4 0 2 2 0 1 0-4 0zM10.5 5.5 12 4l6 6-6 
 pub const THEME: &str = "M10 2a8 8 0 1 0 0 16 8 8 0 0 0 0-16zm0 1.8v12.4a6.2 6.2 0 0 1 0-12.4z";
 /// An arrow pointing left.
 pub const BACK: &str = "M9 4l1.2 1.2-3.9 3.9H17v1.8H6.3l3.9 3.9L9 16l-6-6z";
+pub const LEFT: &str = "M12.5 3.5 14 5l-5 5 5 5-1.5 1.5L6 10z";
+pub const RIGHT: &str = "M7.5 3.5 6 5l5 5-5 5 1.5 1.5L14 10z";
 pub const CLOSE: &str = "M5 4 10 9l5-5 1.1 1.1-5 4.9 5 4.9L15 16l-5-5-5 5-1.1-1.1 5-4.9-5-4.9z";
 /// The icon of *New run*: a circular arrow.
 pub const NEW_RUN: &str =

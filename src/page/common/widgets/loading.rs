@@ -26,8 +26,7 @@ impl Loading {
     /// Renders a progress bar, or the error with a retry button.
     pub fn view(self, on: &Callback<Msg>) -> Html {
         let Loading::Failed { outdated } = self else { return progress_bar(text::FETCHING, (0, 0)) };
-        let reason = if outdated { text::OUTDATED } else { text::LATER_NOT_FETCHED };
-        html! { <><p role="alert">{ reason }</p>{ retry_button(outdated, Msg::LoadViews, on) }</> }
+        html! { <><p role="alert">{ failure_text(outdated) }</p>{ retry_button(outdated, Msg::LoadViews, on) }</> }
     }
 
     /// Renders the placeholder for a panel.
@@ -72,4 +71,8 @@ pub fn progress_bar(label: Label, (done, total): (u64, u64)) -> Html {
 pub fn retry_button(outdated: bool, retry: Msg, on: &Callback<Msg>) -> Html {
     let (label, msg) = if outdated { (text::RELOAD, Msg::Reload) } else { (text::TRY_AGAIN, retry) };
     html! { <p class="choices">{ Button { class: "main", ..Button::new(label, msg) }.view(on) }</p> }
+}
+
+pub fn failure_text(outdated: bool) -> Label {
+    if outdated { text::OUTDATED } else { text::LATER_NOT_FETCHED }
 }

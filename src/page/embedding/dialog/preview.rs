@@ -1,5 +1,6 @@
 //! The embed dialog's preview: the iframe as a course page would show it, scaled down.
 
+use crate::page::common::dom::query::set_style;
 use raftglass_text::{Language, embedding as text};
 use raftglass_view::embedding::embed_code::Embedding;
 use web_sys::HtmlElement;
@@ -67,13 +68,11 @@ impl Preview {
             return None;
         }
         let scale = (f64::from(container.client_width()) / width).min(1.0);
-        let set = |element: &HtmlElement, name: &str, value: String| {
-            element.style().set_property(name, &value).ok()
-        };
-        set(&container, "height", format!("{:.0}px", height * scale))?;
-        set(&frame, "width", format!("{width}px"))?;
-        set(&frame, "height", format!("{height}px"))?;
-        set(&frame, "transform", format!("scale({scale:.4})"))
+        set_style(&container, "height", &format!("{:.0}px", height * scale));
+        set_style(&frame, "width", &format!("{width}px"));
+        set_style(&frame, "height", &format!("{height}px"));
+        set_style(&frame, "transform", &format!("scale({scale:.4})"));
+        Some(())
     }
 }
 

@@ -4,13 +4,14 @@
 //! any origin.
 
 use super::ReadyEvent;
+use crate::page::common::dom::js;
 use crate::page::common::dom::url::{self, query};
 use crate::page::common::message::Msg;
 use crate::page::common::message::open_request::{OpenRequest, Outcome};
 use crate::page::common::message::tools::HostMsg;
 use crate::page::embedding::{scroll_key, slide_keys, touch};
 use gloo_events::EventListener;
-use js_sys::{JsString, Object, Reflect};
+use js_sys::{JsString, Reflect};
 use raftglass_embed::{self as embed, Call, InvalidCall, MAX_TEXT_BYTES, Method, VERSION, Value};
 use raftglass_text::Language;
 use serde::Serialize;
@@ -70,8 +71,7 @@ thread_local! {
 /// Returns `None` outside an iframe, or without `embed` in the URL: such a frame shows the visitor's saved
 /// runs, which its host must not read.
 pub fn to_host(on: &Callback<Msg>) -> Option<Rc<Channel>> {
-    CHANNEL.with(|channel| {
-        let mut channel = channel.borrow_mut();
+    CHANNEL.with_borrow_mut(|channel| {
         match &*channel {
             Some(channel) => drop(channel.on.replace(on.clone())),
             None => *channel = Channel::connect(on.clone()),
@@ -163,12 +163,12 @@ impl Channel {
     }
 
     pub fn send_result(&self, call_id: u64, result: &impl Serialize) {
-        self.send(&[("call", call_id_to_js(call_id)), ("result", to_js(result))]);
+        self.send(&[("call", (call_id as f64).into()), ("result", to_js(result))]);
     }
 
     /// Sends the error of a failed call.
     pub fn send_error(&self, call_id: u64, failure: &Failure) {
-        self.send(&[("call", call_id_to_js(call_id)), ("error", to_js(failure))]);
+        self.send(&[("call", (call_id as f64).into()), ("error", to_js(failure))]);
     }
 
     /// Returns `request`, set up to reply to the host page's call `call_id` once its run has opened, failed
@@ -191,17 +191,13 @@ impl Channel {
     /// Sends the host page an `error` event because no run can be opened, with a flag that indicates that
     /// calls are still answered.
     pub fn emit_open_error(&self, error: &Failure) {
-        self.send(&[
-            ("event", JsValue::from_str("error")),
-            ("detail", to_js(error)),
-            ("answers", JsValue::TRUE),
-        ]);
+        self.send(&[("event", "error".into()), ("detail", to_js(error)), ("answers", JsValue::TRUE)]);
     }
 
     fn send(&self, fields: &[(&str, JsValue)]) {
-        let version = [("raftglass", JsValue::from(VERSION))];
-        let id = self.id.as_ref().map(|id| ("id", JsValue::from_str(id)));
-        self.post(&object(version.iter().chain(&id).chain(fields)));
+        let mut envelope = vec![("raftglass", JsValue::from(VERSION))];
+        envelope.extend(self.id.as_ref().map(|id| ("id", id.into())));
+        self.post(&js::object(&[&envelope, fields].concat()));
     }
 
     pub fn post(&self, message: &JsValue) {
@@ -233,22 +229,6 @@ fn take_buffered_messages(window: &Window) -> Vec<MessageEvent> {
     Reflect::delete_property(window, &name).ok();
     let buffered = buffered.dyn_into::<js_sys::Array>().unwrap_or_default();
     buffered.iter().filter_map(|event| event.dyn_into().ok()).collect()
-}
-
-/// Converts a call id to a JavaScript number. This is exact, because ids received from a host are below 2^53.
-#[allow(clippy::cast_precision_loss)]
-fn call_id_to_js(call_id: u64) -> JsValue {
-    JsValue::from_f64(call_id as f64)
-}
-
-/// Creates a JavaScript object with these fields.
-pub fn object<'a>(fields: impl IntoIterator<Item = &'a (&'a str, JsValue)>) -> JsValue {
-    let object = Object::new();
-    for (name, value) in fields {
-        // Setting a field of a plain object cannot fail.
-        Reflect::set(&object, &JsValue::from_str(name), value).ok();
-    }
-    object.into()
 }
 
 /// Serializes `value` to JSON-compatible JavaScript data.

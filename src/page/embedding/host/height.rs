@@ -3,7 +3,8 @@
 //! The base height depends on the frame's width and on its panels. If a task's text needs more, the frame grows, but
 //! only while that moves nothing unexpectedly. It does not shrink again until its base height or width changes.
 
-use super::channel::{Channel, object};
+use super::channel::Channel;
+use crate::page::common::dom::js::object;
 use crate::page::common::dom::measure::{SCENE, SCENE_FRAME, SizeObserver, scene_overflow};
 use crate::page::common::dom::query::{find, set_style};
 use crate::page::common::screen::Screen;
@@ -12,7 +13,6 @@ use raftglass_embed::{Dock, Panel};
 use serde::Serialize;
 use std::cell::Cell;
 use std::rc::Rc;
-use wasm_bindgen::JsValue;
 use web_sys::Window;
 use yew::Callback;
 
@@ -133,14 +133,10 @@ pub fn send_height(channel: &Channel) {
 /// Sends the resize messages of Embedly and Canvas, for hosts without `embed.js`.
 fn send_to_other_hosts(channel: &Channel, window: &Window, height: u32) {
     let url = window.location().href().unwrap_or_default();
-    let field = |text: &str| JsValue::from_str(text);
-    let embedly = object(&[
-        ("src", field(&url)),
-        ("context", field("iframe.resize")),
-        ("height", JsValue::from(height)),
-    ]);
+    let embedly =
+        object(&[("src", url.into()), ("context", "iframe.resize".into()), ("height", height.into())]);
     if let Ok(text) = js_sys::JSON::stringify(&embedly) {
         channel.post(&text);
     }
-    channel.post(&object(&[("subject", field("lti.frameResize")), ("height", JsValue::from(height))]));
+    channel.post(&object(&[("subject", "lti.frameResize".into()), ("height", height.into())]));
 }

@@ -1,8 +1,8 @@
 //! Writes the sizes of the docks (the panel areas beside and below the cluster) into CSS custom properties.
 
+use crate::page::common::dom::query::set_style;
 use raftglass_embed::{Dock, Layout};
-use wasm_bindgen::JsCast as _;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 
 /// The sizes of the two docks (panel areas) that were last written to the DOM, in CSS pixels.
 #[derive(Default)]
@@ -21,15 +21,11 @@ impl DockSizes {
 
 /// Sets a dock's size in CSS pixels; `None` restores the style sheet's default.
 pub fn set(page: &Element, dock: Dock, size: Option<u16>) {
-    let Some(page) = page.dyn_ref::<HtmlElement>() else { return };
     let (name, sized) = match dock {
         Dock::Side => ("--side", "side-sized"),
         Dock::Bottom => ("--bottom", "bottom-sized"),
     };
-    match size {
-        Some(size) => page.style().set_property(name, &format!("{size}px")).ok(),
-        None => page.style().remove_property(name).ok().map(drop),
-    };
+    set_style(page, name, &size.map(|size| format!("{size}px")).unwrap_or_default());
     page.toggle_attribute_with_force(&format!("data-{sized}"), size.is_some()).ok();
 }
 

@@ -3,6 +3,7 @@
 use crate::page::common::message::Msg;
 use crate::page::common::message::panels::EventsMsg;
 use crate::page::common::widgets::buttons::icon_button;
+use crate::page::common::widgets::icons;
 use crate::page::common::widgets::memoized_component::{Part, on_click};
 use crate::page::common::widgets::why::reason;
 use raftglass_raft::ServerId;
@@ -10,9 +11,6 @@ use raftglass_text::panels::events as text;
 use raftglass_view::common::why::Card;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
-
-const LEFT_ICON: &str = "M12.5 3.5 14 5l-5 5 5 5-1.5 1.5L6 10z";
-const RIGHT_ICON: &str = "M7.5 3.5 6 5l5 5-5 5 1.5 1.5L14 10z";
 
 #[derive(PartialEq)]
 pub struct WhyCard {
@@ -36,8 +34,8 @@ impl Part for WhyCard {
                     <h2><button type="button" class="quiet" aria-expanded={open.to_string()}
                         onclick={on_click(on, EventsMsg::ToggleWhy.into())}>{ text::WHY }</button></h2>
                     <span class="why-about">{ text::decisions_of(*decider) }</span>
-                    { icon_button("quiet bare", text::DECISION_BEFORE, LEFT_ICON, None, on, step(false)) }
-                    { icon_button("quiet bare", text::NEXT_DECISION, RIGHT_ICON, None, on, step(true)) }
+                    { icon_button("quiet bare", text::DECISION_BEFORE, icons::LEFT, None, on, step(false)) }
+                    { icon_button("quiet bare", text::NEXT_DECISION, icons::RIGHT, None, on, step(true)) }
                 </header>
                 if *open {
                     { match card {

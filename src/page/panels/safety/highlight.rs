@@ -1,10 +1,11 @@
 //! Highlights a violation's servers and log entries with CSS classes, which keeps the drawings of the cluster
 //! and the logs independent of violations.
 
+use crate::page::common::dom::query::{find_all, root};
+use crate::page::common::message::parse_server;
 use raftglass_raft::{Index, ServerId};
 use raftglass_view::panels::safety::Highlight;
-use wasm_bindgen::JsCast as _;
-use web_sys::{Document, Element};
+use web_sys::Element;
 
 /// CSS class of the server that violated a property.
 const VIOLATOR_CLASS: &str = "accused";
@@ -13,9 +14,9 @@ const WITNESS_CLASS: &str = "witness";
 
 /// Removes the highlights of a safety violation from all servers and log entries, then sets the given one.
 pub fn set(highlight: Option<Highlight>) {
-    let Some(document) = web_sys::window().and_then(|window| window.document()) else { return };
+    let Some(root) = root() else { return };
     for class in [VIOLATOR_CLASS, WITNESS_CLASS] {
-        for element in select_all(&document, &format!(".{class}")) {
+        for element in find_all::<Element>(&root, &format!(".{class}")) {
             element.class_list().remove_1(class).ok();
         }
     }
@@ -28,25 +29,16 @@ pub fn set(highlight: Option<Highlight>) {
                 .ok();
         }
     };
-    for button in select_all(&document, "[data-server]") {
+    for button in find_all::<Element>(&root, "[data-server]") {
         mark(
-            button.get_attribute("data-server").and_then(|name| parse_server_id(&name)),
+            button.get_attribute("data-server").and_then(|name| parse_server(&name)),
             button.closest(".server").ok().flatten(),
         );
     }
     if highlight.index != Index::ZERO {
         let entry = format!("[data-index=\"{}\"]", highlight.index.0);
-        for (row, number) in select_all(&document, ".log-row").into_iter().zip(1..) {
+        for (row, number) in find_all::<Element>(&root, ".log-row").into_iter().zip(1..) {
             mark(ServerId::new(number), row.query_selector(&entry).ok().flatten());
         }
     }
-}
-
-fn parse_server_id(name: &str) -> Option<ServerId> {
-    ServerId::new(name.strip_prefix('S')?.parse().ok()?)
-}
-
-fn select_all(document: &Document, selector: &str) -> Vec<Element> {
-    let Ok(nodes) = document.query_selector_all(selector) else { return Vec::new() };
-    (0..nodes.length()).filter_map(|index| nodes.item(index)?.dyn_into().ok()).collect()
 }

@@ -4,6 +4,7 @@ use super::draft;
 use super::examples::EXAMPLES;
 use crate::page::common::browser::format_date_time;
 use crate::page::common::dom::key_press::KeyPress;
+use crate::page::common::dom::query;
 use crate::page::common::message::Msg;
 use crate::page::common::message::panels::ScriptMsg;
 use raftglass_input as typed;
@@ -159,8 +160,7 @@ impl Editor {
         let Some(field) = self.field() else { return };
         field.focus().ok();
         field.select();
-        let document =
-            web_sys::window().and_then(|window| window.document()?.dyn_into::<HtmlDocument>().ok());
+        let document = query::document().and_then(|document| document.dyn_into::<HtmlDocument>().ok());
         let inserted = document.is_some_and(|document| {
             document.exec_command_with_show_ui_and_value("insertText", false, text) == Ok(true)
         });

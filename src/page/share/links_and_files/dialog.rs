@@ -43,11 +43,7 @@ pub fn ready(share: &Share, ready: &Ready, on: &Callback<Msg>) -> Html {
         CopyResult::Copied => text::LINK_IS_COPIED,
         CopyResult::Selected => text::COPY_BY_HAND,
     });
-    let select_all = |event: FocusEvent| {
-        if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-            field.select();
-        }
-    };
+    let select_all = |event: FocusEvent| event.target_dyn_into().iter().for_each(HtmlInputElement::select);
     let button =
         |label, about: Label, msg| Button { tooltip: about.as_str(), ..Button::new(label, msg) }.view(on);
     html! {

@@ -2,14 +2,12 @@
 
 use crate::page::common::message::{Msg, Selection};
 use crate::page::common::widgets::buttons::{close_button, icon_button};
+use crate::page::common::widgets::icons;
 use raftglass_raft::Index;
 use raftglass_text as text;
 use raftglass_view::common::views::term_colour;
 use raftglass_view::panels::details::EntryDetail;
 use yew::{Callback, Html, classes, html};
-
-const LEFT_ARROW: &str = "M12.5 3.5 14 5l-5 5 5 5-1.5 1.5L6 10z";
-const RIGHT_ARROW: &str = "M7.5 3.5 6 5l5 5-5 5 1.5 1.5L14 10z";
 
 pub fn view(detail: &EntryDetail, on: &Callback<Msg>) -> Html {
     let quorum = &detail.quorum;
@@ -31,11 +29,11 @@ pub fn view(detail: &EntryDetail, on: &Callback<Msg>) -> Html {
             }
             <div class="entry-steps">
                 if index > Index(1) {
-                    { icon_button("quiet bare", text::ENTRY_BEFORE, LEFT_ARROW, None, on, select_entry(index.previous())) }
+                    { icon_button("quiet bare", text::ENTRY_BEFORE, icons::LEFT, None, on, select_entry(index.previous())) }
                 }
                 <span>{ text::entry_of(server) }</span>
                 if index < detail.last {
-                    { icon_button("quiet bare", text::NEXT_ENTRY, RIGHT_ARROW, None, on, select_entry(index.next())) }
+                    { icon_button("quiet bare", text::NEXT_ENTRY, icons::RIGHT, None, on, select_entry(index.next())) }
                 }
             </div>
             <p class={classes!("entry-quorum", committed.then_some("committed"))} role="status">

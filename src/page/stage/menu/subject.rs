@@ -1,7 +1,7 @@
 //! The subject of a context menu (a server, message, link or log entry): its element, title and buttons.
 
 use super::Group;
-use crate::page::common::message::{MESSAGE_ID, Msg, Selection};
+use crate::page::common::message::{MESSAGE_ID, Msg, Selection, parse_server};
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::buttons::{Button, action_buttons};
 use raftglass_raft::{Index, ServerId};
@@ -64,8 +64,4 @@ pub fn title_and_buttons(subject: Selection, run: &RunState) -> Option<(String, 
             (menu::entry_of(id, index.0, term.0), vec![group])
         }
     })
-}
-
-fn parse_server(name: &str) -> Option<ServerId> {
-    ServerId::new(name.strip_prefix('S')?.parse().ok()?)
 }

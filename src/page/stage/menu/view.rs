@@ -3,7 +3,7 @@
 use super::listeners::listen_outside;
 use super::{Group, Menu};
 use crate::page::common::dom::key_press::KeyPress;
-use crate::page::common::dom::query::{focus, focused};
+use crate::page::common::dom::query::{find_all, focus, focused};
 use crate::page::common::message::Msg;
 use crate::page::common::message::tools::MenuMsg;
 use crate::page::common::widgets::buttons::Button;
@@ -11,7 +11,6 @@ use gloo_events::EventListener;
 use raftglass_view::common::shape::one_decimal;
 use raftglass_view::stage::menu_placement::{Area, place};
 use std::rc::Rc;
-use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 use yew::{Callback, Component, Context, Html, KeyboardEvent, MouseEvent, NodeRef, Properties, html};
 
@@ -140,9 +139,9 @@ fn group_view(ctx: &Context<MenuView>, group: &Group) -> Html {
 
 /// Moves the focus among the items as an arrow key, Home or End does. The arrows wrap around.
 fn move_focus(root: &NodeRef, key: &str) {
-    let items = items(root);
+    let items: Vec<Element> = root.cast().map(|root| find_all(&root, "button")).unwrap_or_default();
     let Some(last) = items.len().checked_sub(1) else { return };
-    let current = items.iter().position(|item| Some(&**item) == focused().as_ref());
+    let current = items.iter().position(|item| Some(item) == focused().as_ref());
     let to = match (key, current) {
         ("ArrowDown", Some(current)) if current < last => current + 1,
         ("ArrowUp", Some(current)) if current > 0 => current - 1,
@@ -150,10 +149,4 @@ fn move_focus(root: &NodeRef, key: &str) {
         _ => last,
     };
     items.get(to).inspect(|item| focus(item));
-}
-
-fn items(root: &NodeRef) -> Vec<HtmlElement> {
-    let Some(root) = root.cast::<Element>() else { return Vec::new() };
-    let list = root.get_elements_by_tag_name("button");
-    (0..list.length()).filter_map(|index| list.item(index)?.dyn_into().ok()).collect()
 }
