@@ -35,11 +35,8 @@ impl RedoHeader {
     /// blocks.
     pub(super) fn print(world: &World, after: usize) -> String {
         let header = Header::of(world).to_string();
-        let mut text = REDO_FORMAT.to_owned();
-        text.push_str(header.strip_prefix(header::FORMAT).unwrap_or(&header));
-        text.push('\n');
-        text.push_str(AFTER_PREFIX);
-        text.push_str(&after.to_string());
+        let fields = header.strip_prefix(header::FORMAT).unwrap_or(&header);
+        let mut text = format!("{REDO_FORMAT}{fields}\n{AFTER_PREFIX}{after}");
         for placed in world.record().actions().iter_from(after) {
             text.push('\n');
             text.push_str(&script::print_line(placed));

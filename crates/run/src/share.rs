@@ -79,9 +79,7 @@ pub use link::{
 pub use link_repair::names_run;
 #[doc(hidden)]
 pub use link_repair::undo_transport_encoding;
-pub use parse::{
-    FromFile, from_file, from_graded_file, from_saved, is_foreign, resembles_script, script_from_file,
-};
+pub use parse::{FromFile, from_file, from_graded_file, is_foreign, resembles_script, script_from_file};
 pub use replay_verification::{Agreement, Reopened, ReopenedBranch, Reopening};
 pub use script_execution::ScriptExecution;
 pub use serialize::to_file;

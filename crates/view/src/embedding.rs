@@ -2,6 +2,5 @@
 
 pub mod embed_code;
 pub mod host_page_events;
-pub mod presenter;
 pub mod presenter_history;
 pub mod presenter_keys;

@@ -38,7 +38,7 @@ fn diagnose(figure: &Figure) -> Script {
 fn assert_marks_a_cause(mut figure: Figure) {
     let found = diagnose(&figure);
     figure.broken_by(&found.setup());
-    let marked: Vec<usize> = (0..RULES.len()).filter(|index| figure.breaks(*index).is_some()).collect();
+    let marked: Vec<usize> = figure.first_cause().into_iter().collect();
     let [index] = marked[..] else { panic!("marked {marked:?} for\n{found}") };
     let is_safety = Breach::expected_by(&found) != Breach::NoLeader;
     assert!(!(is_safety && TIMING_RULES.contains(&RULES[index].setting)), "{found}");

@@ -24,11 +24,9 @@ impl Theme {
         self.root.get_attribute("data-theme").as_deref() == Some("dark")
     }
 
-    /// Toggles between light and dark, and returns the new theme.
-    pub fn toggle(&mut self) -> embed::Theme {
-        let other = if self.is_dark() { embed::Theme::Light } else { embed::Theme::Dark };
-        self.choose(other);
-        other
+    /// Returns the light theme if the page is dark, and the dark one otherwise.
+    pub fn opposite(&self) -> embed::Theme {
+        if self.is_dark() { embed::Theme::Light } else { embed::Theme::Dark }
     }
 
     pub fn choose(&mut self, theme: embed::Theme) {

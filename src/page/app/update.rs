@@ -174,7 +174,7 @@ impl App {
     /// Sets and stores the theme; `None` toggles between light and dark.
     fn set_theme(&mut self, requested: Option<embed::Theme>) {
         let Some(theme) = &mut self.theme else { return };
-        let chosen = requested.unwrap_or_else(|| theme.toggle());
+        let chosen = requested.unwrap_or_else(|| theme.opposite());
         theme.choose(chosen);
         self.follows_host_theme = false;
         preferences::save_theme(chosen, &self.options);

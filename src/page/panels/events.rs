@@ -80,9 +80,7 @@ impl EventsPanel {
             EventsMsg::ReverseOrder => self.newest_first = !self.newest_first,
             EventsMsg::ToggleKindMenu => self.kinds_open = !self.kinds_open,
             EventsMsg::ToggleWhy => self.why_open = !self.why_open,
-            EventsMsg::ReachedEnd { newer } => {
-                self.load_list = Some(if *newer { Side::Newer } else { Side::Older })
-            }
+            EventsMsg::ReachedEnd(side) => self.load_list = Some(*side),
             EventsMsg::RevealCurrent => self.model.reveal += 1,
             EventsMsg::SelectRow(key) => seek = self.select_row(run, *key),
             EventsMsg::StepDecision { forward } => seek = self.step_decision(run, *forward, timeline),

@@ -13,7 +13,7 @@ use raftglass_sim::ReplayEnd;
 use raftglass_text::timeline as text;
 use raftglass_view::common::shape::one_decimal;
 use raftglass_view::common::views::term_colour;
-use raftglass_view::timeline::{Band, Glyph, Lane, Sign, TimelineKind};
+use raftglass_view::timeline::{Band, Glyph, Lane, MarkTarget, TimelineKind};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 use yew::{AttrValue, Callback, Html, KeyboardEvent, NodeRef, PointerEvent, TargetCast as _, html};
@@ -135,9 +135,9 @@ fn branch_lane(lane: &Lane, drawing: &Drawing) -> Html {
 }
 
 fn marker(glyph: &Glyph, title: &AttrValue) -> Html {
-    let term = match glyph.sign {
-        Sign::Elected(term) => format!("term-{}", term_colour(term)),
-        Sign::Kind(_) => String::new(),
+    let term = match glyph.mark.about {
+        MarkTarget::Leader(_, term) => format!("term-{}", term_colour(term)),
+        _ => String::new(),
     };
     html! {
         <g class={format!("tl-sign {} {term}", class(glyph.mark.kind))} transform={format!("translate({} 7)", one_decimal(glyph.x))}>

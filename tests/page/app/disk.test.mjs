@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startNewRun } from "../harness/branches.mjs";
 import { Cluster, storage } from "../harness/cluster.mjs";
-import { bootState, openCluster, openPage } from "../harness/open.mjs";
+import { bootState, openCluster, openPage, openTab } from "../harness/open.mjs";
 import { soon } from "../harness/soon.mjs";
 
 const FAST = { query: "?speed=10&seed=81" };
@@ -154,9 +154,7 @@ test("an embedded cluster does not touch the storage's other runs", async (t) =>
   await cluster.commit("set x 5");
   await cluster.stop();
   const before = await storage(page);
-  const embedded = await context.newPage();
-  await embedded.goto(`${url}&embed&panels=details;logs`);
-  await bootState(embedded, "running");
+  const embedded = await openTab(context, `${url}&embed&panels=details;logs`);
   await new Cluster(embedded).commit("set x 6");
   const after = await storage(page);
   for (const key of Object.keys(before)) assert.equal(after[key], before[key], key);

@@ -5,25 +5,18 @@ import { test } from "node:test";
 import { deleteSelected, openNewRun } from "../harness/branches.mjs";
 import { Cluster, storage } from "../harness/cluster.mjs";
 import { advanceUntil } from "../harness/frames.mjs";
-import { bootState, openCluster } from "../harness/open.mjs";
+import { bootState, openCluster, openTab } from "../harness/open.mjs";
 import { soon } from "../harness/soon.mjs";
 import { storedRuns as runs } from "../harness/storage.mjs";
 
 const FAST = { query: "?speed=10&seed=91" };
-
-async function secondTab(context, url) {
-  const page = await context.newPage();
-  await page.goto(url);
-  await bootState(page, "running");
-  return page;
-}
 
 test("a second tab of the same run is told, offered a copy or a view, and writes nothing", async (t) => {
   const { page, context, cluster, url } = await openCluster(t, FAST);
   await cluster.commit("set x 5");
   await cluster.stop();
   const before = await storage(page);
-  const second = await secondTab(context, url);
+  const second = await openTab(context, url);
   await second.getByText(/another tab/i).first().waitFor();
   await second.getByRole("button", { name: /copy/i }).first().waitFor();
   await second.getByRole("button", { name: /view|look/i }).first().click();
@@ -42,7 +35,7 @@ test("a copy is a run of its own", async (t) => {
   await cluster.stop();
   const [original] = await runs(page);
   const before = await storage(page);
-  const second = await secondTab(context, url);
+  const second = await openTab(context, url);
   await second.getByRole("button", { name: /copy/i }).first().click();
   const copy = new Cluster(second);
   await copy.play();
@@ -58,7 +51,7 @@ test("a tab that is closed gives the run back", async (t) => {
   const { page, context, cluster, url } = await openCluster(t, FAST);
   const index = await cluster.commit("set x 5");
   await page.close();
-  const next = await secondTab(context, url);
+  const next = await openTab(context, url);
   const again = new Cluster(next);
   await again.until(({ servers }) => servers.every(({ lastIndex }) => lastIndex >= index), "the same run");
   assert.equal(await next.getByText(/another tab/i).count(), 0);

@@ -6,7 +6,7 @@ import { after, test } from "node:test";
 import { launchChromium } from "../../../tools/dev/chromium.mjs";
 import { Cluster } from "../harness/cluster.mjs";
 import { advanceUntil, browserFrames } from "../harness/frames.mjs";
-import { bootState, openCluster } from "../harness/open.mjs";
+import { openCluster, openTab } from "../harness/open.mjs";
 import { clearedBanner, removeKeys } from "../harness/storage.mjs";
 
 const HOST = "raftglass.example";
@@ -25,13 +25,6 @@ async function openPlain(t, options = {}) {
 /** Waits until the page shows the run with the entry at `index`; it may have to wait for the run. */
 function hasEntry(cluster, index) {
   return cluster.until(({ servers }) => servers.length === 5 && servers.every(({ lastIndex }) => lastIndex >= index), "the run");
-}
-
-async function another(context, url) {
-  const page = await context.newPage();
-  await page.goto(url);
-  await bootState(page, "running");
-  return page;
 }
 
 const refused = (page) => page.getByRole("heading", { name: "This run is open in another tab" });
@@ -61,7 +54,7 @@ test("without locks a reload goes on with the run, also two in a row", async (t)
 test("without locks a second tab is refused, and goes on by itself when the first is closed", async (t) => {
   const { page, context, cluster, url } = await openPlain(t);
   const index = await cluster.commit("set x 5");
-  const second = await another(context, url);
+  const second = await openTab(context, url);
   await refused(second).waitFor();
   await second.getByText("When you close the other tab, the run continues here.").waitFor();
   await cluster.commit("set x 6");
@@ -90,7 +83,7 @@ test("without locks the run of a tab that crashed is free after a while", async 
   const crashed = page.waitForEvent("crash");
   page.goto("chrome://crash").catch(() => {});
   await crashed;
-  const next = await another(context, url);
+  const next = await openTab(context, url);
   await hasEntry(new Cluster(next), index);
 });
 
@@ -111,7 +104,7 @@ for (const [where, open] of [["without locks", openPlain], ["with locks", (t) =>
     await cluster.commit("set x 5");
     const tell = (name) => page.evaluate((name) => { dispatchEvent(new PageTransitionEvent(name, { persisted: true })); }, name);
     await tell("pagehide");
-    const second = await another(context, url);
+    const second = await openTab(context, url);
     const index = await new Cluster(second).commit("set x 6");
     await tell("pageshow");
     await refused(page).waitFor();
@@ -127,7 +120,7 @@ test("a page that the browser has kept whole goes on with the run as it is when 
   await cluster.commit("set x 5");
   await page.evaluate(() => addEventListener("pageshow", ({ persisted }) => { sessionStorage.setItem("kept", persisted); }));
   await page.goto(`${url}&servers=3&persist=none`);
-  const second = await another(context, url);
+  const second = await openTab(context, url);
   const index = await new Cluster(second).commit("set x 6");
   await second.close();
   await Promise.all([page.waitForEvent("load"), page.evaluate(() => { history.back(); })]);
@@ -153,7 +146,7 @@ for (const [where, open] of [["without locks", openPlain], ["with locks", openCl
 test("two tabs each go on with their own run after a reload", async (t) => {
   const { page, context, cluster, url } = await openPlain(t);
   const index = await cluster.commit("set x 5");
-  const second = await another(context, url);
+  const second = await openTab(context, url);
   await second.getByRole("button", { name: "Open a copy" }).click();
   const copy = new Cluster(second);
   await hasEntry(copy, index);
@@ -181,7 +174,7 @@ test("two frames of one tab do not write the same run of it", async (t) => {
 test("viewing another tab's run has one notice", async (t) => {
   const { context, url, cluster } = await openCluster(t, { query: QUERY });
   const index = await cluster.commit("set x 5");
-  const second = await another(context, url);
+  const second = await openTab(context, url);
   await second.getByRole("button", { name: "View without saving" }).click();
   await hasEntry(new Cluster(second), index);
   assert.deepEqual(await second.locator(".notices .notice > span").allInnerTexts(), ["This shows the run of the other tab up to now. It is not saved here."]);

@@ -72,6 +72,14 @@ export async function bootState(page, state) {
   });
 }
 
+/** Opens `url` in another tab of `context`, and waits until it runs. */
+export async function openTab(context, url) {
+  const page = await context.newPage();
+  await page.goto(url);
+  await bootState(page, "running");
+  return page;
+}
+
 /** Opens the page and waits until its cluster is drawn: `openPage`'s options, and what it returns with `cluster`. */
 export async function openCluster(t, options = {}) {
   const opened = await openPage(t, options);

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { dropFile } from "../harness/drop.mjs";
 import { Cluster, storage } from "../harness/cluster.mjs";
 import { advanceUntil } from "../harness/frames.mjs";
-import { bootState, openCluster, pastOpen } from "../harness/open.mjs";
+import { bootState, openCluster, openTab, pastOpen } from "../harness/open.mjs";
 import { chooseOwnRun, fileOf, linkField, openShare } from "../harness/share.mjs";
 import { soon } from "../harness/soon.mjs";
 
@@ -36,13 +36,6 @@ async function chooseFile(page, text) {
   await page.locator("input[type=file]").setInputFiles({ name: "run.raft", mimeType: "text/plain", buffer });
 }
 
-async function secondPage(context, url) {
-  const page = await context.newPage();
-  await page.goto(url);
-  await bootState(page, "running");
-  return page;
-}
-
 /** Waits until the page says `words` of the run that has come, and returns its cluster. */
 async function arrived(page, words = /^This is a shared run. It is not saved yet.$/) {
   await banner(page).getByText(words).waitFor();
@@ -61,7 +54,7 @@ test("a link is copied, and opens elsewhere as the same run, looked at in the sa
   await page.getByText(new RegExp(`^${link.length} characters`)).waitFor();
 
   const before = await storage(page);
-  const second = await secondPage(context, link);
+  const second = await openTab(context, link);
   const other = await arrived(second);
   const view = await other.drawn();
   assert.deepEqual([view.playing, view.speed, view.digest], [false, 10, digest]);
@@ -78,7 +71,7 @@ test("a run that has come is kept under a name of its own, and the address forge
   await played(cluster);
   const link = await linkOf(page);
   const before = Object.keys(await storage(page));
-  const second = await secondPage(context, link);
+  const second = await openTab(context, link);
   const other = await arrived(second);
   await second.getByRole("button", { name: "Save it" }).click();
   await banner(second).waitFor({ state: "detached" });
@@ -110,7 +103,7 @@ test("the branches come along, and the place that is looked at", async (t) => {
   await page.getByRole("button", { name: /^Branches: 2 in total,/ }).waitFor();
   // Far enough to the left to be another place on every scale that the strip may have by now.
   const past = await goBack(page, cluster, 0.25);
-  const second = await secondPage(context, await linkOf(page));
+  const second = await openTab(context, await linkOf(page));
   const other = await arrived(second);
   const view = await other.until(({ digest }) => digest === past.digest, "the place that was looked at");
   assert.equal(view.timeUs, past.timeUs);
@@ -132,7 +125,7 @@ test("a file is saved, can be read, and opens as the same run", async (t) => {
   assert.equal(name, "raftglass-seed-91.raft");
   assert.match(text, /^@\d+ #\d+ crash S2$/m);
   assert.ok(text.includes(`digest ${digest}`));
-  const second = await secondPage(context, `${url}&paused`);
+  const second = await openTab(context, `${url}&paused`);
   await second.getByText("another tab").first().waitFor();
   const third = (await openCluster(t, { query: "?paused&seed=5" })).page;
   await chooseFile(third, text);
@@ -245,7 +238,7 @@ test("a script's run is shared with its notes and questions", async (t) => {
   await advanceUntil(lesson(page).getByText("Look at S1."));
   await lesson(page).getByRole("button", { name: "Next" }).click();
   await advanceUntil(lesson(page).getByText("Who is stopped?"));
-  const second = await secondPage(context, await linkOf(page, { inTask: true }));
+  const second = await openTab(context, await linkOf(page, { inTask: true }));
   const other = await arrived(second);
   // It stands where it was left, and goes on from there.
   await advanceUntil(lesson(second).getByText("Who is stopped?"));
@@ -253,7 +246,7 @@ test("a script's run is shared with its notes and questions", async (t) => {
   await lesson(second).getByRole("button", { name: "S1" }).click();
   await advanceUntil(lesson(second).getByText("Right."));
   // Who opens it at its end reads it from its beginning.
-  const third = await secondPage(context, await linkOf(second, { inTask: true }));
+  const third = await openTab(context, await linkOf(second, { inTask: true }));
   await arrived(third);
   await third.getByRole("button", { name: "Watch from the beginning" }).click();
   await advanceUntil(lesson(third).getByText("Look at S1."));

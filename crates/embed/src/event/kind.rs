@@ -154,6 +154,7 @@ impl EventKind {
 
     /// Converts a server's decision to its dedicated event kind, or else to a generic `Decision` event.
     fn from_decision(server: String, decision: &Decision) -> EventKind {
+        let generic = |server, name| EventKind::Decision { server, decision: name, facts: facts(decision) };
         match *decision {
             Decision::Campaign { term, majority, .. } => {
                 EventKind::Election { server, term: number(term.0), majority }
@@ -176,35 +177,23 @@ impl EventKind {
             Decision::FollowCommit { from, to, .. } => {
                 EventKind::Commit { server, from: number(from.0), to: number(to.0), counted: false }
             }
-            Decision::AskBeforeCampaign { .. } => {
-                EventKind::generic_decision(server, "askBeforeCampaign", decision)
-            }
-            Decision::GrantPreVote { .. } => EventKind::generic_decision(server, "grantPreVote", decision),
-            Decision::LoseQuorum { .. } => EventKind::generic_decision(server, "loseQuorum", decision),
-            Decision::HandOver { .. } => EventKind::generic_decision(server, "handOver", decision),
-            Decision::KeepLeadership { .. } => {
-                EventKind::generic_decision(server, "keepLeadership", decision)
-            }
-            Decision::ServeRead { .. } => EventKind::generic_decision(server, "serveRead", decision),
-            Decision::RefuseVote { .. } => EventKind::generic_decision(server, "refuseVote", decision),
-            Decision::CountVote { .. } => EventKind::generic_decision(server, "countVote", decision),
-            Decision::AcceptLeader { .. } => EventKind::generic_decision(server, "acceptLeader", decision),
-            Decision::AcceptEntries { .. } => EventKind::generic_decision(server, "acceptEntries", decision),
-            Decision::Truncate { .. } => EventKind::generic_decision(server, "truncate", decision),
-            Decision::RefuseEntries { .. } => EventKind::generic_decision(server, "refuseEntries", decision),
-            Decision::RefuseStaleTerm { .. } => {
-                EventKind::generic_decision(server, "refuseStaleTerm", decision)
-            }
-            Decision::BackUp { .. } => EventKind::generic_decision(server, "backUp", decision),
-            Decision::WaitForOwnTerm { .. } => {
-                EventKind::generic_decision(server, "waitForOwnTerm", decision)
-            }
-            Decision::Ignore { .. } => EventKind::generic_decision(server, "ignore", decision),
+            Decision::AskBeforeCampaign { .. } => generic(server, "askBeforeCampaign"),
+            Decision::GrantPreVote { .. } => generic(server, "grantPreVote"),
+            Decision::LoseQuorum { .. } => generic(server, "loseQuorum"),
+            Decision::HandOver { .. } => generic(server, "handOver"),
+            Decision::KeepLeadership { .. } => generic(server, "keepLeadership"),
+            Decision::ServeRead { .. } => generic(server, "serveRead"),
+            Decision::RefuseVote { .. } => generic(server, "refuseVote"),
+            Decision::CountVote { .. } => generic(server, "countVote"),
+            Decision::AcceptLeader { .. } => generic(server, "acceptLeader"),
+            Decision::AcceptEntries { .. } => generic(server, "acceptEntries"),
+            Decision::Truncate { .. } => generic(server, "truncate"),
+            Decision::RefuseEntries { .. } => generic(server, "refuseEntries"),
+            Decision::RefuseStaleTerm { .. } => generic(server, "refuseStaleTerm"),
+            Decision::BackUp { .. } => generic(server, "backUp"),
+            Decision::WaitForOwnTerm { .. } => generic(server, "waitForOwnTerm"),
+            Decision::Ignore { .. } => generic(server, "ignore"),
         }
-    }
-
-    fn generic_decision(server: String, name: &'static str, decision: &Decision) -> EventKind {
-        EventKind::Decision { server, decision: name, facts: facts(decision) }
     }
 
     fn durable(server: String, name: &DurableId) -> EventKind {

@@ -85,7 +85,7 @@ pub enum BodyView {
 }
 
 /// The fields of an AppendEntries reply.
-#[derive(Clone, PartialEq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct AppendReplyView {
     /// Whether the follower accepted the request.
@@ -173,13 +173,7 @@ impl BodyView {
 
 impl From<&AppendReply> for AppendReplyView {
     fn from(reply: &AppendReply) -> AppendReplyView {
-        let refusal = AppendReplyView {
-            success: false,
-            match_index: None,
-            prev_log_index: None,
-            conflict_term: None,
-            first_index: None,
-        };
+        let refusal = AppendReplyView::default();
         match reply {
             AppendReply::Matched { match_index } => {
                 AppendReplyView { success: true, match_index: Some(number(match_index.0)), ..refusal }

@@ -6,7 +6,6 @@ use crate::model::failure::Figures;
 use crate::model::failure::{Failure, Verdict};
 use crate::model::servers::Servers;
 use crate::network::cluster::Setup;
-use crate::network::trace;
 use raftglass_sim::Micros;
 use std::future::Future;
 use std::pin::Pin;
@@ -77,22 +76,6 @@ impl Test {
     #[must_use]
     pub fn run(&self, seed: u64, servers: Box<dyn Servers>) -> Report {
         self.run_in(&Lab::new(self.setup(seed), servers))
-    }
-
-    /// Runs the test with servers whose messages are JSON, and returns its report and a trace in the format
-    /// of `docs/reference/trace-format.md`. The trace is `None` if the test passed and `if_passed` is `false`.
-    #[must_use]
-    pub fn run_with_trace(
-        &self,
-        seed: u64,
-        servers: Box<dyn Servers>,
-        if_passed: bool,
-    ) -> (Report, Option<String>) {
-        let lab = Lab::new(Setup { recorded: true, ..self.setup(seed) }, servers);
-        let report = self.run_in(&lab);
-        let failed = report.verdict.is_err();
-        let event_log = lab.finish().filter(|_| failed || if_passed);
-        (report, event_log.map(|event_log| trace::format_trace(&event_log, self.name, failed)))
     }
 
     pub(crate) fn run_in(&self, lab: &Lab) -> Report {
@@ -182,7 +165,7 @@ mod tests {
 
     #[test]
     fn busy_looping_servers_hit_the_request_limit() {
-        let (report, _) = ALL[0].run_with_trace(1, Box::new(Programs::new(BusyLoop, 1, 3)), false);
+        let report = ALL[0].run(1, Box::new(Programs::new(BusyLoop, 1, 3)));
         assert!(
             matches!(report.verdict, Err(Failure::TooMuch { what: Counted::Requests, got: ..10_000, .. })),
             "{report:?}"

@@ -135,22 +135,9 @@ fn parse_file(
     }
 }
 
-/// Parses a run exactly as written by [`to_file`](super::to_file). Unlike [`from_file`], it needs neither the
-/// script parser nor the built-in scripts, which the page loads lazily.
-///
-/// # Errors
-/// Returns [`ShareError`] if the text is not a valid saved run.
-pub fn from_saved(text: &str) -> Result<SharedRun, ShareError> {
-    parse_lines(text, TextFormat::File, |id, _| Err(ShareError::UnknownScript { id }))
-}
-
 /// Parses the text of a link or a saved file.
 pub(super) fn parse_run(text: &str, format: TextFormat) -> Result<SharedRun, ShareError> {
-    parse_lines(text, format, shipped_record)
-}
-
-fn parse_lines(text: &str, format: TextFormat, resolve_base: BaseResolver) -> Result<SharedRun, ShareError> {
-    let mut parser = Parser::new(format, resolve_base);
+    let mut parser = Parser::new(format);
     for (number, line) in text.lines().enumerate() {
         parser.parse_line(number + 1, line)?;
     }
@@ -244,9 +231,7 @@ fn check_engine(setup: &Setup) -> Result<(), ShareError> {
     if engine > ENGINE { Err(ShareError::NewerEngine { engine }) } else { Ok(()) }
 }
 
-/// A function that returns the setup and actions of the built-in script with the given name and hash.
-type BaseResolver = fn(String, u64) -> Result<Record, ShareError>;
-
+/// Returns the setup and actions of the built-in script with the given name and hash.
 fn shipped_record(id: String, hash: u64) -> Result<Record, ShareError> {
     let Some(shipped) = Shipped::find(&id) else { return Err(ShareError::UnknownScript { id }) };
     let same = shipped.hash == hash;
@@ -256,7 +241,6 @@ fn shipped_record(id: String, hash: u64) -> Result<Record, ShareError> {
 /// The state of the line-by-line parser for a shared run.
 struct Parser {
     format: TextFormat,
-    resolve_base: BaseResolver,
     setup: Option<Setup>,
     /// Branches parsed so far, the current one last. Never empty.
     branches: Vec<BranchDraft>,
@@ -274,9 +258,9 @@ struct BranchDraft {
 }
 
 impl Parser {
-    fn new(format: TextFormat, resolve_base: BaseResolver) -> Parser {
+    fn new(format: TextFormat) -> Parser {
         let branches = vec![BranchDraft::default()];
-        Parser { format, resolve_base, setup: None, branches, shown: None, view: View::default() }
+        Parser { format, setup: None, branches, shown: None, view: View::default() }
     }
 
     fn parse_line(&mut self, number: usize, line: &str) -> Result<(), ShareError> {
@@ -337,7 +321,7 @@ impl Parser {
     }
 
     fn apply_base(&mut self, id: String, hash: u64, engine: u32, after: usize) -> Result<(), ShareError> {
-        let record = (self.resolve_base)(id, hash)?;
+        let record = shipped_record(id, hash)?;
         let setup = Setup { engine, ..record.setup().clone() };
         check_engine(&setup)?;
         self.setup = Some(setup);

@@ -13,7 +13,7 @@ use raftglass_sim::{Action, Outcome};
 const ERASED: Persistence = Persistence::Memory(MemoryOnlyReason::Erased);
 
 /// Returns a run whose record and logs have two blocks each.
-fn long_run() -> (TestStorage, Session<TestStorage>) {
+pub fn long_run() -> (TestStorage, Session<TestStorage>) {
     let storage = TestStorage::default();
     let mut session = open(&storage);
     for number in 0..70 {

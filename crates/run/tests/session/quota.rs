@@ -4,8 +4,9 @@ use super::support::{
     TestStorage, assert_mirrored, assert_replays, commit, committed, elect, on_disk, open, play, run,
     try_open, try_open_as,
 };
+use super::travel::rebuild_history;
 use raftglass_node::store::{Storage, StorageError};
-use raftglass_run::travel::{HistoryRebuild, Travel};
+use raftglass_run::travel::Travel;
 use raftglass_run::{MemoryOnlyReason, OpenResult, Persistence, Session, delete, rename, stored_runs};
 use raftglass_sim::{Action, Micros, Place, ReplayEnd};
 
@@ -24,10 +25,6 @@ fn open_with_headroom(storage: &TestStorage, name: &str) -> Session<TestStorage>
     session.set_headroom(HEADROOM);
     session.save();
     session
-}
-
-fn history(session: &mut Session<TestStorage>) -> Travel {
-    HistoryRebuild::begin(session).expect("a setup").finish(session).expect("the record replays")
 }
 
 fn names(travel: &Travel) -> Vec<String> {
@@ -99,18 +96,18 @@ fn branches_stay_stored_and_can_still_be_named() {
     let storage = limited_storage();
     let mut session = open_with_headroom(&storage, "free");
     commit(&mut session, "set x 1");
-    let mut travel = history(&mut session);
+    let mut travel = rebuild_history(&mut session);
     let first = travel.active();
     travel.undo(&mut session).expect("an action");
     travel.rename(first, "first");
     assert!(travel.save_branches(&mut session));
     fill(&mut session);
     assert!(travel.is_saved(&session, first) && !travel.is_saved(&session, travel.active()));
-    assert_eq!(names(&history(&mut open_with_headroom(&storage, "free"))), ["", "first"]);
+    assert_eq!(names(&rebuild_history(&mut open_with_headroom(&storage, "free"))), ["", "first"]);
 
     travel.rename(travel.active(), "second");
     assert!(travel.save_branches(&mut session));
-    assert_eq!(names(&history(&mut open_with_headroom(&storage, "free"))), ["first", "second"]);
+    assert_eq!(names(&rebuild_history(&mut open_with_headroom(&storage, "free"))), ["first", "second"]);
 }
 
 #[test]
@@ -156,7 +153,7 @@ fn a_branch_that_is_opened_without_space_is_stored_once_there_is() {
     let storage = TestStorage::default();
     let mut session = open_with_headroom(&storage, "free");
     commit(&mut session, "set x 1");
-    let mut travel = history(&mut session);
+    let mut travel = rebuild_history(&mut session);
     assert!(travel.seek(&mut session, travel.active(), ReplayEnd::Time(Micros::from_millis(10))));
     storage.set_capacity(Some(storage.characters() + 1_000));
     let before = storage.cells().clone();
@@ -168,7 +165,7 @@ fn a_branch_that_is_opened_without_space_is_stored_once_there_is() {
     session.resume_saving();
     assert!(travel.save_branches(&mut session));
     assert_reopens(&storage, &session);
-    let restored = history(&mut open(&storage.snapshot()));
+    let restored = rebuild_history(&mut open(&storage.snapshot()));
     let first_end = |travel: &Travel| {
         travel.history().branches().find(|branch| branch.number() == 1).map(|branch| Place::of(branch.head()))
     };

@@ -6,7 +6,7 @@ use super::support::{
 };
 use super::travel::{digests, play_with_travel, rebuild_history, run_eventful_workload};
 use raftglass_node::store::{Storage as _, StorageError};
-use raftglass_run::share::from_saved;
+use raftglass_run::share::from_file;
 use raftglass_run::travel::{HistoryRebuild, Travel};
 use raftglass_run::{
     AlwaysPermit, OpenResult, Opening, Persistence, Progress, Session, delete, duplicate, has_branches,
@@ -240,7 +240,7 @@ fn branches_without_stored_numbers_are_numbered_in_order() {
     let text = storage.get(KEY).expect("they are there");
     let released = text[text.find("// A run").expect("the file's first line")..].to_owned();
     // The parser of earlier releases ignores the numbers.
-    assert_eq!(from_saved(&text).expect("a run"), from_saved(&released).expect("a run"));
+    assert_eq!(from_file(text.as_bytes()).expect("a run"), from_file(released.as_bytes()).expect("a run"));
     for text in [released, text.replace("number 3", "number 1"), text.replace("number 3", "number x")] {
         storage.edit(KEY, |_| text);
         let (reopened, restored) = reload(&storage);

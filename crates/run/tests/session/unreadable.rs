@@ -1,19 +1,10 @@
 //! Tests of runs with a missing or corrupt header or record: opening fails without changing storage.
 
+use super::missing_keys::long_run;
 use super::support::{TestStorage, assert_mirrored, commit, committed, elect, open, run, try_open};
 use raftglass_node::store::Storage;
 use raftglass_run::{AlwaysPermit, OpenError, OpenResult, Opening, Progress, Saved, Unreadable, read_cells};
 use raftglass_sim::{ReplayError, Setup};
-
-fn saved_run() -> TestStorage {
-    let storage = TestStorage::default();
-    let mut session = open(&storage);
-    for number in 0..70 {
-        commit(&mut session, &format!("set x {number}"));
-    }
-    session.save();
-    storage
-}
 
 /// Asserts that opening fails without changing storage, and returns the reason.
 fn open_error(storage: &TestStorage) -> Unreadable {
@@ -25,14 +16,14 @@ fn open_error(storage: &TestStorage) -> Unreadable {
 
 #[test]
 fn rejects_missing_or_corrupt_header() {
-    let storage = saved_run();
+    let storage = long_run().0;
     storage.clone().remove("raftglass/1/free/header").expect("it is there");
     assert_eq!(open_error(&storage), Unreadable::NoHeader);
 
     let lines = ["raftglass run", "raftglass engine", "members", "incarnations", "actions", "place"];
     for (number, line) in lines.iter().enumerate() {
         for edit in [format!("{line}!"), "nonsense".to_owned(), String::new()] {
-            let storage = saved_run();
+            let storage = long_run().0;
             storage.edit("raftglass/1/free/header", |text| {
                 let edited = text.lines().enumerate();
                 edited
@@ -42,7 +33,7 @@ fn rejects_missing_or_corrupt_header() {
             });
             assert!(matches!(open_error(&storage), Unreadable::Header(_)), "line {} is {edit:?}", number + 1);
         }
-        let storage = saved_run();
+        let storage = long_run().0;
         storage
             .edit("raftglass/1/free/header", |text| text.lines().take(number).collect::<Vec<_>>().join("\n"));
         assert!(matches!(open_error(&storage), Unreadable::Header(_)), "cut before line {}", number + 1);
@@ -55,7 +46,7 @@ fn finds_a_position_beyond_the_event_limit_before_the_replay() {
         Ok(Progress::Replaying(opening)) => opening.check_length(),
         _ => panic!("the run is readable"),
     };
-    let stored = saved_run();
+    let stored = long_run().0;
     assert_eq!(length(&stored), Ok(()));
     for key in ["header", "record/1"] {
         let storage = stored.snapshot();
@@ -69,16 +60,16 @@ fn finds_a_position_beyond_the_event_limit_before_the_replay() {
 
 #[test]
 fn rejects_short_corrupt_or_impossible_record() {
-    let storage = saved_run();
+    let storage = long_run().0;
     storage.clone().remove("raftglass/1/free/record/1").expect("it is there");
     assert_eq!(open_error(&storage), Unreadable::RecordShort { found: 0, expected: 70 });
 
-    let storage = saved_run();
+    let storage = long_run().0;
     storage.edit("raftglass/1/free/record/2", |text| text.replacen("propose", "purpose", 1));
     assert!(matches!(open_error(&storage), Unreadable::Record { block: 2, line: 1, .. }));
 
     // Records that cannot be replayed: a proposal to a follower, and an action at an impossible position.
-    let storage = saved_run();
+    let storage = long_run().0;
     let other = |text: &str| {
         let old = ["S1", "S2", "S3"].into_iter().find(|name| text.contains(name)).expect("a server's name");
         text.replace(old, if old == "S1" { "S2" } else { "S1" })
@@ -89,14 +80,14 @@ fn rejects_short_corrupt_or_impossible_record() {
         matches!(impossible, Unreadable::Impossible(ReplayError::Action { number: 0, .. })),
         "{impossible:?}"
     );
-    let storage = saved_run();
+    let storage = long_run().0;
     storage.edit("raftglass/1/free/record/1", |text| text.replacen(" #", " #9", 1));
     assert!(matches!(open_error(&storage), Unreadable::Impossible(ReplayError::Misplaced { .. })));
 }
 
 #[test]
 fn unreadable_run_can_be_recovered_from_disks() {
-    let storage = saved_run();
+    let storage = long_run().0;
     storage.edit("raftglass/1/free/header", |_| "my notes".to_owned());
     let before = storage.run_contents(&run("free"));
     let disks = read_cells(&storage, &run("free"));
@@ -119,7 +110,7 @@ fn unreadable_run_can_be_recovered_from_disks() {
 
 #[test]
 fn unreadable_run_can_be_deleted() {
-    let storage = saved_run();
+    let storage = long_run().0;
     storage.edit("raftglass/1/free/header", |_| String::new());
     raftglass_run::delete(&mut storage.clone(), &run("free")).expect("the run is deleted");
     assert!(storage.run_contents(&run("free")).is_empty());
@@ -128,7 +119,7 @@ fn unreadable_run_can_be_deleted() {
 
 #[test]
 fn stray_record_blocks_are_removed() {
-    let storage = saved_run();
+    let storage = long_run().0;
     storage.clone().set("raftglass/1/free/record/4", &"@1 #1 crash S1".into()).expect("there is room");
     let mut session = open(&storage);
     assert_eq!(session.open_result(), &OpenResult::Resumed);
@@ -143,7 +134,7 @@ fn stray_record_blocks_are_removed() {
 
 #[test]
 fn replays_run_from_other_engine_version() {
-    let storage = saved_run();
+    let storage = long_run().0;
     storage.edit("raftglass/1/free/header", |text| text.replacen("engine=1", "engine=7", 1));
     let mut session = open(&storage);
     assert_eq!(session.open_result(), &OpenResult::Resumed);

@@ -24,7 +24,7 @@ struct Position {
 }
 
 /// Tracks which events of each branch have been reported to the host page.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct EventFollower {
     reported: BTreeMap<BranchId, Position>,
     /// The branch passed to the last call of `listen`; `None` before the first call.
@@ -50,12 +50,7 @@ impl EventFollower {
 
     #[must_use]
     pub fn from_the_beginning() -> EventFollower {
-        EventFollower {
-            reported: BTreeMap::new(),
-            branch: None,
-            start: Position::default(),
-            branches_registered: false,
-        }
+        EventFollower::default()
     }
 
     /// Calls `report` for each new event. Call this after each change of the run, but not while its past is

@@ -120,12 +120,6 @@ pub fn steps() -> Vec<Step> {
     steps
 }
 
-/// Returns the lessons on common bugs, which prepare for *Write the rules* and *Write Raft*.
-#[must_use]
-pub fn mistake_lessons() -> Vec<Step> {
-    tasks(MISTAKE_LESSONS, &[])
-}
-
 fn tasks(lessons: &[&str], challenges: &[&str]) -> Vec<Step> {
     let lessons = lessons.iter().filter_map(|name| Lesson::named(name).map(Step::Lesson));
     lessons

@@ -23,7 +23,7 @@ pub use topic::is_stop;
 
 use super::reason::Reason;
 use super::waiting;
-use raftglass_raft::{Decision, Gated, Kind};
+use raftglass_raft::{Gated, Kind};
 use raftglass_sim::{Action, Micros, Notification, NotificationKind, Server, World};
 pub use raftglass_sim::{Weight, weight};
 use raftglass_text::Sentence;
@@ -31,17 +31,6 @@ use raftglass_text::stage::statement::Statement;
 use restart::Restart;
 use retained::newest_first;
 use story::reading_ms;
-
-/// Returns whether a notification is worth a sentence whatever has happened before it: an election, a vote, a
-/// crash, a commit, or an action from outside. See also [`is_stop`].
-#[must_use]
-pub fn is_worth_telling(kind: &NotificationKind) -> bool {
-    let vote = matches!(
-        kind,
-        NotificationKind::Decided { decision: Decision::GrantVote { .. } | Decision::RefuseVote { .. }, .. }
-    );
-    vote || weight(kind) >= Weight::News
-}
 
 /// Returns the most important of the given notifications, preferring the newest on a tie. Ignores those that
 /// are more than `max_age` older than the newest.

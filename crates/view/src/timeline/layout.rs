@@ -11,18 +11,9 @@ use raftglass_sim::Micros;
 pub struct Glyph {
     /// Center of the icon, in CSS pixels from the timeline's left edge.
     pub x: f64,
-    pub sign: Sign,
     /// The first of the notable events that the icon represents.
     pub mark: Mark,
     pub count: u32,
-}
-
-/// The icon that a [`Glyph`] shows.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Sign {
-    Kind(TimelineKind),
-    /// An election, drawn in the colour of its term.
-    Elected(Term),
 }
 
 /// A segment of the coloured band on the timeline that shows the latest term.
@@ -62,11 +53,7 @@ pub fn glyphs<'a>(kinds: impl IntoIterator<Item = &'a [Mark]>, window: Window, w
                 glyph.count = glyph.count.saturating_add(mark.count);
                 continue;
             }
-            let sign = match mark.about {
-                MarkTarget::Leader(_, term) => Sign::Elected(term),
-                _ => Sign::Kind(mark.kind),
-            };
-            placed.insert(after, Glyph { x, sign, mark: *mark, count: mark.count });
+            placed.insert(after, Glyph { x, mark: *mark, count: mark.count });
         }
     }
     placed

@@ -124,6 +124,7 @@ pub fn follow_fragment(fragment: &str) {
 pub fn replace_fragment(fragment: &str) -> Option<()> {
     let history = window()?.history().ok()?;
     let url = format!("{}{}{fragment}", window()?.location().pathname().ok()?, query());
+    // The state names the entry's run, which a reload returns to.
     history.replace_state_with_url(&history.state().ok()?, "", Some(&url)).ok()
 }
 

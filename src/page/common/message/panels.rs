@@ -7,6 +7,7 @@ use raftglass_sim::Span;
 use raftglass_sim::chaos::Dose;
 use raftglass_text::panels::events::EventCategory;
 use raftglass_view::learn::script_start::PlayMode;
+use raftglass_view::panels::events::Side;
 use raftglass_view::panels::network::knobs::Knob;
 use std::rc::Rc;
 
@@ -74,10 +75,7 @@ pub enum EventsMsg {
     /// Selects the row with this key, and seeks to its event.
     SelectRow(u64),
     /// The list was scrolled to one of its ends, where more events may have to be loaded.
-    ReachedEnd {
-        /// Whether it is the end with the newest events.
-        newer: bool,
-    },
+    ReachedEnd(Side),
     /// Scrolls to the row of the current event.
     RevealCurrent,
     /// Seeks to the next or previous decision of a server.

@@ -6,7 +6,6 @@ use raftglass_text::Label;
 use raftglass_text::learn::lessons;
 use raftglass_view::learn::course::CourseStatus;
 use raftglass_view::learn::progress::{ProgressLink, link_fragment};
-use web_sys::window;
 
 pub fn create(status: &CourseStatus) -> String {
     format!("{}?learn#{}", url::page_url(), link_fragment(status))
@@ -20,12 +19,6 @@ pub fn import() -> Option<Label> {
     if !progress_storage::is_saved() {
         return Some(lessons::LINK_NOT_SAVED);
     }
-    remove_fragment();
+    url::replace_fragment("");
     is_cut.then_some(lessons::LINK_IS_CUT)
-}
-
-fn remove_fragment() -> Option<()> {
-    let history = window()?.history().ok()?;
-    // The state names the entry's run, which a reload returns to.
-    history.replace_state_with_url(&history.state().ok()?, "", Some(&(url::page_url() + &url::query()))).ok()
 }

@@ -7,7 +7,7 @@ use crate::page::common::message::Msg;
 use crate::page::common::message::panels::EventsMsg;
 use raftglass_text::Language;
 use raftglass_text::panels::events as text;
-use raftglass_view::panels::events::{Rows, VisibleRows};
+use raftglass_view::panels::events::{Rows, Side, VisibleRows};
 use std::collections::BTreeMap;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
@@ -258,9 +258,9 @@ impl EventList {
         let (first, last) = (visible.first == 0, visible.first + visible.count >= model.rows.len());
         let (older, newer) = if model.newest_first { (last, first) } else { (first, last) };
         if older && model.has_older {
-            on.emit(EventsMsg::ReachedEnd { newer: false }.into());
+            on.emit(EventsMsg::ReachedEnd(Side::Older).into());
         } else if newer && model.has_newer {
-            on.emit(EventsMsg::ReachedEnd { newer: true }.into());
+            on.emit(EventsMsg::ReachedEnd(Side::Newer).into());
         }
     }
 }

@@ -122,7 +122,8 @@ impl RulesPart {
     /// Renders a rule with its chosen line, and its choices if it is expanded.
     fn rule(&self, index: usize, rule: &Rule) -> Html {
         let line = self.model.figure.line(index);
-        let cause = self.model.figure.breaks(index).and_then(|_| self.model.figure.setting(index));
+        let cause =
+            self.model.figure.setting(index).filter(|_| self.model.figure.first_cause() == Some(index));
         let is_open = self.model.expanded == Some(index);
         // Beside a cluster, digits select servers.
         let has_keys = self.model.mode == Mode::Exercise;

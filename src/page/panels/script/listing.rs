@@ -5,7 +5,7 @@ use crate::page::common::dom::measure::{SizeObserver, spacer};
 use raftglass_script::script::{self, Line, Step};
 use raftglass_sim::{Actions, Setup};
 use raftglass_view::common::virtual_scrolling::{Rows, VisibleRows};
-use raftglass_view::panels::script::listing::LINE;
+use raftglass_view::panels::script::LINE;
 use std::rc::Rc;
 use std::sync::Arc;
 use web_sys::Element;

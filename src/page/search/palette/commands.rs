@@ -18,10 +18,10 @@ use raftglass_text::search::faq::QUESTIONS;
 use raftglass_text::search::palette::page_commands as names;
 use raftglass_text::search::{palette, palette as text, synonyms};
 use raftglass_text::share::{picture, storyboard};
-use raftglass_text::stage::narration;
+use raftglass_text::stage::{controls, narration};
 use raftglass_text::traces::debug_dialog::DEBUG;
 use raftglass_text::write_raft::WRITE_RAFT;
-use raftglass_text::{Label, Language};
+use raftglass_text::{KEYS_TITLE, Label, Language, NEW_RUN, SHARE_TITLE, timeline};
 use raftglass_view::common::keys::Command;
 use raftglass_view::embedding::presenter_keys::Press;
 use raftglass_view::learn::course::Step;
@@ -66,25 +66,25 @@ pub fn all(run: &RunState, has_storyboard: bool) -> Vec<PageCommand> {
     let back = TimelineMsg::Jump { kind: None, forward: false };
     let forward = TimelineMsg::Jump { kind: None, forward: true };
     let mut all = vec![
-        command(if run.playback.playing { names::PAUSE } else { names::PLAY }, "Space", Msg::PlayPause),
+        command(if run.playback.playing { controls::PAUSE } else { controls::PLAY }, "Space", Msg::PlayPause),
         command(narration::STEP_ON, ".", Msg::StepToNarration),
-        command(names::STEP, "Shift →", Msg::Step),
-        key(names::BACK, "Shift ←", Command::PreviousEvent).synonyms(synonyms::PAST),
+        command(controls::STEP, "Shift →", Msg::Step),
+        key(timeline::STEP_BACK, "Shift ←", Command::PreviousEvent).synonyms(synonyms::PAST),
         command(palette::SETTINGS, "", Msg::ShowPanel(Panel::Network)).synonyms(synonyms::SETTINGS),
         key(names::FASTER, "+", Command::Faster).synonyms(synonyms::SPEED),
         key(names::SLOWER, "−", Command::Slower).synonyms(synonyms::SPEED),
         command(names::UNDO, "Ctrl Z", TimelineMsg::Undo),
-        command(names::REDO, "Ctrl Shift Z", TimelineMsg::Redo),
+        command(timeline::REDO, "Ctrl Shift Z", TimelineMsg::Redo),
         command(names::NEXT_MARK, "L", forward),
         command(names::MARK_BEFORE, "J", back),
         key(events::NEXT_DECISION, ">", Command::NextDecision),
         key(events::DECISION_BEFORE, "<", Command::PreviousDecision),
-        command(names::NOW, "End", TimelineMsg::Now),
-        command(names::BRANCHES, "", TimelineMsg::BranchesDialog(true)).synonyms(synonyms::PAST),
+        command(timeline::BACK_TO_NOW, "End", TimelineMsg::Now),
+        command(timeline::BRANCHES_TITLE, "", TimelineMsg::BranchesDialog(true)).synonyms(synonyms::PAST),
         key(names::LEADER, "0", Command::SelectLeader),
         key(names::COMMAND_LINE, "/", Command::CommandLine),
-        dialog(names::NEW_RUN, "N", Dialog::NewRun).synonyms(synonyms::NEW_RUN),
-        dialog(names::SHARE, "", Dialog::Share).synonyms(synonyms::SHARE),
+        dialog(NEW_RUN, "N", Dialog::NewRun).synonyms(synonyms::NEW_RUN),
+        dialog(SHARE_TITLE, "", Dialog::Share).synonyms(synonyms::SHARE),
         dialog(picture::MAKE, "", Dialog::Picture).synonyms(picture::SYNONYMS),
         dialog(EMBED, "", Dialog::Embed).synonyms(synonyms::EMBED),
         command(names::LIGHT, "", Msg::Theme(Some(Theme::Light))),
@@ -101,7 +101,7 @@ pub fn all(run: &RunState, has_storyboard: bool) -> Vec<PageCommand> {
         key(presenter::PRESENTER, "P", Command::Present),
         command(presenter::FULL_SCREEN, "", PresenterMsg::Press(Press::FullScreen))
             .synonyms(synonyms::FULL_SCREEN),
-        dialog(names::KEYS, "?", Dialog::Help).synonyms(synonyms::KEYS),
+        dialog(KEYS_TITLE, "?", Dialog::Help).synonyms(synonyms::KEYS),
     ];
     let on_cluster = actions::on_cluster(run.session.world(), run.forbidden);
     all.splice(4..4, on_cluster.iter().map(|offer| command(&offer.name, "", offer)));

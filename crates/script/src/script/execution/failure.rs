@@ -162,16 +162,16 @@ impl fmt::Display for WhyFailed {
             WhyFailed::NoButton(name) => write!(f, "there is no button `{name}`"),
             WhyFailed::NoRoom => f.write_str("not enough storage for the disk's contents"),
             WhyFailed::NoSuchMessage { name, in_flight } => {
-                write!(f, "no message in flight matches {name}; found {}", List(in_flight))
+                write!(f, "no message in flight matches {name}; found {}", list(in_flight))
             }
             WhyFailed::Misplaced(place) => {
                 write!(f, "the run never reaches {place}: something earlier was changed")
             }
             WhyFailed::TooLate { step, observed } => {
-                write!(f, "`{step}` timed out; found {}", List(observed))
+                write!(f, "`{step}` timed out; found {}", list(observed))
             }
             WhyFailed::Unmet { condition, observed } => {
-                write!(f, "expected `{condition}`, found {}", List(observed))
+                write!(f, "expected `{condition}`, found {}", list(observed))
             }
             WhyFailed::NothingHappens => {
                 f.write_str("no more events will happen, so there is nothing to wait for")
@@ -184,13 +184,8 @@ impl fmt::Display for WhyFailed {
 
 impl std::error::Error for Failure {}
 
-/// Displays items in backticks, separated by commas.
-struct List<'a, T>(&'a [T]);
-
-impl<T: fmt::Display> fmt::Display for List<'_, T> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Some((first, rest)) = self.0.split_first() else { return f.write_str("nothing") };
-        write!(f, "`{first}`")?;
-        rest.iter().try_for_each(|item| write!(f, ", `{item}`"))
-    }
+/// Returns items in backticks, separated by commas.
+fn list(items: &[impl fmt::Display]) -> String {
+    let quoted: Vec<String> = items.iter().map(|item| format!("`{item}`")).collect();
+    if quoted.is_empty() { "nothing".to_owned() } else { quoted.join(", ") }
 }

@@ -19,7 +19,6 @@ const MAX_PREDICTION_STEPS: usize = 100_000;
 /// question. [`ScriptPlayer::run`] skips notes and questions, and pauses only for a violated invariant.
 #[derive(Clone, Debug)]
 pub struct ScriptPlayer {
-    lines: Arc<[Line]>,
     runner: Runner,
     state: PlayerState,
     /// Zero-based index of the current or most recent line.
@@ -61,10 +60,8 @@ impl ScriptPlayer {
     #[must_use]
     pub fn new(script: &Script) -> ScriptPlayer {
         let runner = Runner::new(script);
-        let lines = runner.lines().clone();
-        let expectations = lines.iter().filter(|line| is_expectation(line)).count();
+        let expectations = script.lines.iter().filter(|line| is_expectation(line)).count();
         ScriptPlayer {
-            lines,
             runner,
             state: PlayerState::Running,
             line: 0,
@@ -77,7 +74,7 @@ impl ScriptPlayer {
     /// Returns the script's lines.
     #[must_use]
     pub fn lines(&self) -> &Arc<[Line]> {
-        &self.lines
+        self.runner.lines()
     }
 
     /// Returns the playback state.
@@ -211,17 +208,17 @@ impl ScriptPlayer {
     /// Consumes the paragraph of narration, or the question and its answers, that starts at the zero-based
     /// line `first`, and pauses to show it.
     fn pause_for_narration(&mut self, first: usize, cluster: &mut impl DrivenCluster) {
-        if let Some(Line::Prompt(_)) = self.lines.get(first) {
+        if let Some(Line::Prompt(_)) = self.lines().get(first) {
             self.state = PlayerState::AtPrompt(first);
             return;
         }
-        let is_question = matches!(self.lines.get(first), Some(Line::Question(_)));
+        let is_question = matches!(self.lines().get(first), Some(Line::Question(_)));
         let belongs = |line: &Line| match line {
             Line::Prose(_) => !is_question,
             Line::Answer { .. } | Line::Guess { .. } | Line::Reason(_) => is_question,
             _ => false,
         };
-        while self.lines.get(self.runner.line()).is_some_and(belongs) {
+        while self.lines().get(self.runner.line()).is_some_and(belongs) {
             // Notes and answers cannot fail.
             if self.runner.next(cluster.world()).is_err() {
                 break;
@@ -237,13 +234,13 @@ impl ScriptPlayer {
 
     fn count_expectations(&mut self) {
         let done = self.runner.line();
-        let passed = self.lines.get(self.counted_lines..done).unwrap_or_default();
+        let passed = self.lines().get(self.counted_lines..done).unwrap_or_default();
         self.passed_expectations += passed.iter().filter(|line| is_expectation(line)).count();
         self.counted_lines = done;
     }
 
     fn has_position(&self, line: usize) -> bool {
-        matches!(self.lines.get(line), Some(Line::Step { place: Some(_), .. }))
+        matches!(self.lines().get(line), Some(Line::Step { place: Some(_), .. }))
     }
 }
 

@@ -107,11 +107,13 @@ impl fmt::Display for Status<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let server = self.0;
         ServerLine::of(server).fmt(f)?;
-        let durable = server.disk().durable().id();
-        let Some(raft) = server.raft() else {
-            return write!(f, " {}", VoteAndLastEntry(durable.vote, durable.last));
-        };
-        write!(f, " {}", VoteAndLastEntry(raft.voted_for(), raft.log().last()))?;
+        let DurableId { vote, last, .. } =
+            server.raft().map_or_else(|| server.disk().durable().id(), in_memory_id);
+        if let Some(vote) = vote {
+            write!(f, " vote={vote}")?;
+        }
+        write!(f, " last={last}")?;
+        let Some(raft) = server.raft() else { return Ok(()) };
         if raft.durable() != in_memory_id(raft) {
             write!(f, " durable={}", raft.durable().last)?;
         }
@@ -133,15 +135,4 @@ impl fmt::Display for Status<'_> {
 /// Returns the ID of the in-memory term, vote and log, which may not be durable yet.
 fn in_memory_id(raft: &Raft) -> DurableId {
     DurableId { term: raft.term(), vote: raft.voted_for(), last: raft.log().last() }
-}
-
-struct VoteAndLastEntry(Option<ServerId>, EntryId);
-
-impl fmt::Display for VoteAndLastEntry {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(vote) = self.0 {
-            write!(f, "vote={vote} ")?;
-        }
-        write!(f, "last={}", self.1)
-    }
 }

@@ -256,13 +256,8 @@ impl fmt::Display for Condition {
 }
 
 fn write_joined(f: &mut fmt::Formatter<'_>, conditions: &[Condition], keyword: &str) -> fmt::Result {
-    for (index, condition) in conditions.iter().enumerate() {
-        if index > 0 {
-            write!(f, " {keyword} ")?;
-        }
-        write!(f, "{condition}")?;
-    }
-    Ok(())
+    let conditions: Vec<String> = conditions.iter().map(Condition::to_string).collect();
+    f.write_str(&conditions.join(&format!(" {keyword} ")))
 }
 
 impl fmt::Display for Fact {
@@ -270,8 +265,8 @@ impl fmt::Display for Fact {
         match self {
             Fact::Is(status) => f.write_str(name_of(&STATUSES, status)),
             Fact::Number(number, comparison) => write!(f, "{} {comparison}", name_of(&NUMBERS, number)),
-            Fact::Vote(server) => write!(f, "vote {}", OrNone(*server)),
-            Fact::Follows(server) => write!(f, "follows {}", OrNone(*server)),
+            Fact::Vote(server) => write!(f, "vote {}", or_none(*server)),
+            Fact::Follows(server) => write!(f, "follows {}", or_none(*server)),
             Fact::Log(entries) => write!(f, "log {}", Entries(entries)),
             Fact::Has(entry) => write!(f, "has {entry}"),
             Fact::Key { key, value: None } => write!(f, "key {} none", quote::Text(key)),
@@ -288,14 +283,7 @@ impl fmt::Display for Fact {
     }
 }
 
-/// Displays a server ID, or `none`.
-struct OrNone(Option<ServerId>);
-
-impl fmt::Display for OrNone {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.0 {
-            Some(server) => write!(f, "{server}"),
-            None => f.write_str("none"),
-        }
-    }
+/// Returns a server ID, or `none`.
+fn or_none(server: Option<ServerId>) -> String {
+    server.map_or_else(|| "none".to_owned(), |server| server.to_string())
 }

@@ -10,26 +10,14 @@ use std::ops::Range;
 #[derive(Default)]
 pub(crate) struct ParseLog {
     /// Byte offsets at which words start.
-    word_starts: RefCell<Vec<usize>>,
+    pub(super) word_starts: RefCell<Vec<usize>>,
     /// The input that would have been accepted, with its byte offset.
-    expectations: RefCell<Vec<(usize, Expected)>>,
+    pub(super) expectations: RefCell<Vec<(usize, Expected)>>,
     /// Byte ranges of durations without a unit.
-    unitless: RefCell<Vec<Range<usize>>>,
+    pub(super) unitless: RefCell<Vec<Range<usize>>>,
 }
 
 impl ParseLog {
-    pub(crate) fn record_word_start(&self, at: usize) {
-        self.word_starts.borrow_mut().push(at);
-    }
-
-    pub(crate) fn record_expected(&self, at: usize, expected: Expected) {
-        self.expectations.borrow_mut().push((at, expected));
-    }
-
-    pub(crate) fn record_unitless(&self, at: Range<usize>) {
-        self.unitless.borrow_mut().push(at);
-    }
-
     /// Returns the byte ranges of durations without a unit.
     pub(crate) fn unitless(&self) -> Vec<Range<usize>> {
         self.unitless.borrow().clone()

@@ -60,13 +60,13 @@ impl<'a> Reader<'a> {
     /// Records that a token starts at byte offset `at`, for example the value in `name=value`.
     pub(crate) fn note_word_start(&self, at: usize) {
         if let Some(log) = self.log {
-            log.record_word_start(at);
+            log.word_starts.borrow_mut().push(at);
         }
     }
 
     fn note_expected_at(&self, at: usize, expected: Expected) {
         if let Some(log) = self.log {
-            log.record_expected(at, expected);
+            log.expectations.borrow_mut().push((at, expected));
         }
     }
 
@@ -198,7 +198,7 @@ impl<'a> Reader<'a> {
             // Zero is the same in every unit.
             && word.text.contains(|digit: char| matches!(digit, '1'..='9'))
         {
-            log.record_unitless(word.at..word.at + word.text.len());
+            log.unitless.borrow_mut().push(word.at..word.at + word.text.len());
         }
     }
 

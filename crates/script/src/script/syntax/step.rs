@@ -243,7 +243,9 @@ impl fmt::Display for Step {
             Step::Act(action) => f.write_str(&print_action(action)),
             Step::OnMessage(verb, name) => write!(f, "{} {name}", verb.verb()),
             Step::Holds(server, state) => write!(f, "{} {server} holds {state}", Verb::Disk),
-            Step::Elect { server, within } => write!(f, "{} {server}{}", StepWord::Elect, Within(*within)),
+            Step::Elect { server, within } => {
+                write!(f, "{} {server}{}", StepWord::Elect, within_clause(*within))
+            }
             Step::Wait(wait) => write!(f, "{} {wait}", StepWord::Wait),
             Step::Mark(name) => write!(f, "{} {}", StepWord::Mark, quote::Text(name)),
             Step::Expect(condition) => write!(f, "{} {condition}", StepWord::Expect),
@@ -258,8 +260,8 @@ impl fmt::Display for Wait {
         match self {
             Wait::Time(duration) => f.write_str(&duration.print()),
             Wait::Events(events) => write!(f, "{events} events"),
-            Wait::Until { condition, within } => write!(f, "until {condition}{}", Within(*within)),
-            Wait::For { event, within } => write!(f, "for {event}{}", Within(*within)),
+            Wait::Until { condition, within } => write!(f, "until {condition}{}", within_clause(*within)),
+            Wait::For { event, within } => write!(f, "for {event}{}", within_clause(*within)),
         }
     }
 }
@@ -277,11 +279,7 @@ impl fmt::Display for Event {
     }
 }
 
-/// Displays the `within` clause, or nothing for the default timeout.
-struct Within(Micros);
-
-impl fmt::Display for Within {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.0 == DEFAULT_WAIT_TIMEOUT { Ok(()) } else { write!(f, " within {}", self.0.print()) }
-    }
+/// Returns the `within` clause, or nothing for the default timeout.
+fn within_clause(timeout: Micros) -> String {
+    if timeout == DEFAULT_WAIT_TIMEOUT { String::new() } else { format!(" within {}", timeout.print()) }
 }

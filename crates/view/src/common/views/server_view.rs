@@ -94,11 +94,6 @@ impl ServerView {
         }
     }
 
-    #[must_use]
-    pub fn is_candidate_in(&self, term: Term) -> bool {
-        matches!(self.standing, RoleView::Candidate { .. }) && self.term == term
-    }
-
     /// Returns the term and the vote as the server's row shows them, each with whether it is saved.
     #[must_use]
     pub fn term_and_vote(&self) -> Option<[(String, bool); 2]> {

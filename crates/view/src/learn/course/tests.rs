@@ -103,7 +103,7 @@ fn a_position_at_a_challenge_that_is_now_optional_continues_in_its_chapter() {
 
 #[test]
 fn the_lessons_on_mistakes_lead_to_the_rules() {
-    assert!(steps().ends_with(&[mistake_lessons(), FINAL_STEPS.to_vec()].concat()));
+    assert!(steps().ends_with(&[tasks(MISTAKE_LESSONS, &[]), FINAL_STEPS.to_vec()].concat()));
 }
 
 #[test]

@@ -117,10 +117,6 @@ impl Groups {
     }
 }
 
-fn distance(one: &Point, other: &Point) -> f64 {
-    (one.x - other.x).hypot(one.y - other.y)
-}
-
 pub fn midpoint(one: &Point, other: &Point) -> Point {
     Point { x: (one.x + other.x) / 2.0, y: (one.y + other.y) / 2.0 }
 }

@@ -120,13 +120,6 @@ impl Figure {
         self.cause = wrong.next().filter(|_| wrong.next().is_none());
     }
 
-    /// Returns `Some(true)` if the wording chosen for the rule at `index` causes the failure found, and
-    /// otherwise `None`.
-    #[must_use]
-    pub fn breaks(&self, index: usize) -> Option<bool> {
-        (self.cause == Some(index)).then_some(true)
-    }
-
     /// Returns the rule whose wording causes the failure found.
     #[must_use]
     pub fn first_cause(&self) -> Option<usize> {
@@ -270,11 +263,11 @@ mod tests {
         figure.choose(4, 1);
         figure.choose(6, 1);
         figure.broken_by(&cluster(&["up-to-date=length-only".to_owned()]));
-        assert_eq!((figure.breaks(6), figure.breaks(4)), (Some(true), None));
+        assert_eq!(figure.first_cause(), Some(6));
         figure.broken_by(&cluster(&figure.settings()));
-        assert_eq!((figure.breaks(6), figure.breaks(4)), (None, None));
+        assert_eq!(figure.first_cause(), None);
         figure.broken_by(&cluster(&["persist-vote=off".to_owned()]));
         figure.choose(6, 0);
-        assert_eq!(figure.breaks(4), None);
+        assert_eq!(figure.first_cause(), None);
     }
 }

@@ -1,6 +1,5 @@
 //! Determines which servers lie on each side of a line drawn on the stage.
 
-use super::distance;
 use crate::stage::geometry::{Point, Ring};
 use raftglass_raft::{ServerId, ServerSet};
 
@@ -18,12 +17,12 @@ const TAIL_LENGTH: f64 = 24.0;
 /// ends nearly meet, it is closed into a loop instead.
 #[must_use]
 pub fn other_side(ring: &Ring, line: &[Point]) -> Option<ServerSet> {
-    let length: f64 = line.windows(2).map(|ends| distance(&ends[0], &ends[1])).sum();
+    let length: f64 = line.windows(2).map(|ends| ends[0].distance(&ends[1])).sum();
     let (first, last) = (line.first()?, line.last()?);
     if length < MIN_LENGTH {
         return None;
     }
-    let is_loop = line.len() > 2 && distance(first, last) < length / 5.0;
+    let is_loop = line.len() > 2 && first.distance(last) < length / 5.0;
     let boundary =
         if is_loop { [line, &[*first]].concat() } else { extended(line, ring.width + ring.height) };
     let (s1, others) = ring.servers.split_first()?;
@@ -41,8 +40,8 @@ fn extended(line: &[Point], by: f64) -> Vec<Point> {
 /// Returns the point `by` pixels beyond the line's first point.
 fn extrapolate<'a>(mut line: impl Iterator<Item = &'a Point> + Clone, by: f64) -> Option<Point> {
     let end = *line.next()?;
-    let far = line.clone().find(|point| distance(point, &end) >= TAIL_LENGTH).or_else(|| line.last())?;
-    let length = distance(far, &end).max(1.0);
+    let far = line.clone().find(|point| point.distance(&end) >= TAIL_LENGTH).or_else(|| line.last())?;
+    let length = far.distance(&end).max(1.0);
     Some(Point { x: end.x + (end.x - far.x) / length * by, y: end.y + (end.y - far.y) / length * by })
 }
 

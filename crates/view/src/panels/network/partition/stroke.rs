@@ -1,6 +1,6 @@
 //! The drag gesture that partitions the network, by drawing a line or by dragging a server to another group.
 
-use super::{Groups, distance, other_side};
+use super::{Groups, other_side};
 use crate::stage::geometry::{Point, Ring};
 use raftglass_raft::ServerId;
 use std::rc::Rc;
@@ -24,14 +24,14 @@ impl Stroke {
     /// otherwise draws a line.
     #[must_use]
     pub fn new(ring: Rc<Ring>, at: Point, can_drag: bool) -> Stroke {
-        let index = ring.servers.iter().position(|server| can_drag && distance(server, &at) <= ring.radius);
+        let index = ring.servers.iter().position(|server| can_drag && server.distance(&at) <= ring.radius);
         // A ring has at most nine servers, so the cast is lossless.
         let server = index.and_then(|index| ServerId::new(index as u8 + 1));
         Stroke { ring, server, line: vec![at] }
     }
 
     pub fn move_to(&mut self, to: Point) {
-        if self.line.last().is_none_or(|last| distance(last, &to) >= MIN_STEP) && self.line.len() < MAX_POINTS
+        if self.line.last().is_none_or(|last| last.distance(&to) >= MIN_STEP) && self.line.len() < MAX_POINTS
         {
             self.line.push(to);
         }
@@ -51,11 +51,11 @@ impl Stroke {
     /// `None` while the pointer is still inside the dragged server's disc.
     fn drop_target(&self, server: ServerId) -> Option<Option<ServerId>> {
         let (origin, at) = (self.ring.servers.get(server.position())?, self.line.last()?);
-        if distance(origin, at) < self.ring.radius {
+        if origin.distance(at) < self.ring.radius {
             return None;
         }
         let others = (1..).filter_map(ServerId::new).zip(&self.ring.servers);
-        let nearest = others.min_by(|(_, one), (_, other)| distance(one, at).total_cmp(&distance(other, at)));
+        let nearest = others.min_by(|(_, one), (_, other)| one.distance(at).total_cmp(&other.distance(at)));
         Some(nearest.map(|(other, _)| other).filter(|other| *other != server))
     }
 }
