@@ -76,11 +76,6 @@ impl Host for Terminal {
         self.read_up_to(name, MAX_SCRIPT_BYTES)
     }
 
-    fn read_up_to(&mut self, name: &str, max_bytes: usize) -> Result<Vec<u8>, ReadError> {
-        let bytes = self.read_beginning(name, max_bytes)?;
-        if bytes.len() > max_bytes { Err(ReadError::TooLong) } else { Ok(bytes) }
-    }
-
     fn read_beginning(&mut self, name: &str, max_bytes: usize) -> Result<Vec<u8>, ReadError> {
         let mut bytes = Vec::new();
         // Read one byte more than the limit, to detect an oversized file.

@@ -61,11 +61,6 @@ impl Host for &NodeHost {
         self.read_up_to(name, MAX_SCRIPT_BYTES)
     }
 
-    fn read_up_to(&mut self, name: &str, max_bytes: usize) -> Result<Vec<u8>, ReadError> {
-        let bytes = self.read_beginning(name, max_bytes)?;
-        if bytes.len() > max_bytes { Err(ReadError::TooLong) } else { Ok(bytes) }
-    }
-
     fn read_beginning(&mut self, name: &str, max_bytes: usize) -> Result<Vec<u8>, ReadError> {
         to_bytes(&NodeHost::read(self, name, max_bytes))
     }

@@ -4,8 +4,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startNewRun } from "../harness/branches.mjs";
 import { Cluster, storage } from "../harness/cluster.mjs";
-import { bootState, openCluster, openPage, openTab } from "../harness/open.mjs";
+import { openCluster, openPage, openTab } from "../harness/open.mjs";
 import { soon } from "../harness/soon.mjs";
+import { reload } from "../harness/tasks.mjs";
 
 const FAST = { query: "?speed=10&seed=81" };
 
@@ -24,8 +25,7 @@ async function editAndReload(page, cluster, ending, edit) {
   const after = edit(before);
   assert.notEqual(after, before, "nothing was edited");
   await page.evaluate(([key, text]) => text === null ? localStorage.removeItem(key) : localStorage.setItem(key, text), [key, after]);
-  await page.reload();
-  await bootState(page, "running");
+  await reload(page);
   await cluster.drawn();
 }
 
@@ -82,8 +82,7 @@ test("an unreadable header is not overwritten, and the disks can still be gone o
   await cluster.stop();
   const key = await keyOf(page, "/header");
   await page.evaluate((key) => localStorage.setItem(key, "nonsense"), key);
-  await page.reload();
-  await bootState(page, "running");
+  await reload(page);
   const [choice] = await Promise.all([
     page.getByRole("button", { name: /disks/i }).first(),
     page.getByRole("button", { name: /disks/i }).first().waitFor(),

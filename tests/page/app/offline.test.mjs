@@ -9,7 +9,7 @@ import { bootState, openCluster, openPage, speak } from "../harness/open.mjs";
 import { DIST, builtPath } from "../harness/server.mjs";
 import { soon, until } from "../harness/soon.mjs";
 import { installOfflineCopy } from "../harness/storage.mjs";
-import { shows } from "../harness/tasks.mjs";
+import { reload, shows } from "../harness/tasks.mjs";
 import { TestsPanel } from "../harness/tests-panel.mjs";
 import { Editor } from "../harness/write-raft.mjs";
 
@@ -206,8 +206,7 @@ test("with a full cache, the offline copy opens and does not wait for the host",
   const { page, host } = await openInstalled(t);
   await fillCache(page);
   host.down = true;
-  await page.reload();
-  await bootState(page, "running");
+  await reload(page);
   assert.equal(await asksHost(page, host), false);
 });
 

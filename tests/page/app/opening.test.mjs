@@ -12,6 +12,7 @@ import { openHost } from "../harness/host.mjs";
 import { trackLoads } from "../harness/loads.mjs";
 import { bootState, openCluster, speak } from "../harness/open.mjs";
 import { soon } from "../harness/soon.mjs";
+import { reload } from "../harness/tasks.mjs";
 
 /** A link to a run, as one gets it. */
 const SHARED = new URL("../../fixtures/links/a_hundred_actions.link", import.meta.url);
@@ -271,8 +272,7 @@ test("after a new run on a page whose address names a seed, a reload opens the n
   await cluster.until(({ servers }) => servers.length === 3, "the new run");
   await cluster.commit("set mine 7");
   await cluster.untilStates(Array(3).fill("mine=7"));
-  await page.reload();
-  await bootState(page, "running");
+  await reload(page);
   await cluster.until(({ servers }) => servers.length === 3, "the same run");
   await cluster.untilStates(Array(3).fill("mine=7"));
   assert.equal((await runs(page)).length, 2);
@@ -301,8 +301,7 @@ test("a lesson goes on where it was after a reload, in one run, and the next run
   await step(2);
   const { timeUs, digest } = await cluster.view();
   const before = (await runs(page)).length;
-  await page.reload();
-  await bootState(page, "running");
+  await reload(page);
   await step(2);
   const again = await cluster.view();
   assert.deepEqual([again.timeUs, again.digest], [timeUs, digest]);

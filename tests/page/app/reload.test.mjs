@@ -6,6 +6,7 @@ import { allCommitted, leaderOf, storage } from "../harness/cluster.mjs";
 import { advance, passing } from "../harness/frames.mjs";
 import { bootState, openCluster } from "../harness/open.mjs";
 import { PATIENCE, until } from "../harness/soon.mjs";
+import { reload } from "../harness/tasks.mjs";
 
 const FAST = { query: "?speed=10&seed=11" };
 
@@ -30,8 +31,7 @@ test("reload of the page restarts every server from its disk, keeps what was com
   const { page, cluster } = await openCluster(t, FAST);
   const index = await cluster.commit("set x 5");
   const before = await cluster.stop();
-  await page.reload();
-  await bootState(page, "running");
+  await reload(page);
   await page.getByText(/reload/i).first().waitFor();
   const after = await cluster.drawn();
   assert.ok(after.timeUs >= before.timeUs, "virtual time went back");
@@ -47,8 +47,7 @@ test("a stopped server stays stopped over a reload of the page", async (t) => {
   await cluster.commit("set x 5");
   await cluster.act("S2", "Crash S2");
   await cluster.until((view) => cluster.server(view, "S2").role === "stopped", "S2 to stop");
-  await page.reload();
-  await bootState(page, "running");
+  await reload(page);
   await cluster.leader();
   assert.equal(cluster.server(await cluster.view(), "S2").role, "stopped");
   await cluster.act("S2", "Restart S2");
@@ -71,8 +70,7 @@ test("no moment is too bad for a reload of the page", async (t) => {
       await cluster.propose("incr maybe");
       await cluster.propose("incr maybe");
     }
-    await page.reload();
-    await bootState(page, "running");
+    await reload(page);
     const { timeUs, servers } = await cluster.drawn();
     assert.ok(timeUs >= time, `round ${round}: virtual time went from ${time} back to ${timeUs}`);
     assert.deepEqual(servers.filter(({ role }) => role === "stopped"), [], `round ${round}`);
@@ -132,8 +130,7 @@ test("between any two changes of the storage the browser may be ended", async (t
       await cluster.propose(`set lost ${number}`);
       await advance(page);
     }
-    await page.reload();
-    await bootState(page, "running");
+    await reload(page);
     const after = await cluster.drawn();
     const what = `after ${changes} changes`;
     assert.ok(after.timeUs >= timeUs - 1_000_000, `${what} virtual time went from ${timeUs} back to ${after.timeUs}`);

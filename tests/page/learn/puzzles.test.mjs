@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "../harness/axe.mjs";
 import { advanceUntil } from "../harness/frames.mjs";
-import { bootState, openCluster } from "../harness/open.mjs";
+import { openCluster } from "../harness/open.mjs";
 import { Student } from "../harness/student.mjs";
 import { press, reload, shows } from "../harness/tasks.mjs";
 
@@ -23,7 +23,7 @@ test("the replay stops at the first difference, draws it, survives a reload, and
   assert.deepEqual(await violations(page), []);
   await student.replay();
   for (const isReloaded of [false, true]) {
-    if (isReloaded) await page.reload().then(() => bootState(page, "running"));
+    if (isReloaded) await reload(page);
     await advanceUntil(student.card.getByText("In correct Raft: S3 has no entry 1"));
     await page.locator(".reason-words").getByText("no entry 1").waitFor();
     assert.equal(await page.getByText("Not Raft", { exact: true }).count(), 0);

@@ -6,9 +6,10 @@ import { test } from "node:test";
 import { dropFile } from "../harness/drop.mjs";
 import { Cluster, storage } from "../harness/cluster.mjs";
 import { advanceUntil } from "../harness/frames.mjs";
-import { bootState, openCluster, openTab, pastOpen } from "../harness/open.mjs";
+import { openCluster, openTab, pastOpen } from "../harness/open.mjs";
 import { chooseOwnRun, fileOf, linkField, openShare } from "../harness/share.mjs";
 import { soon } from "../harness/soon.mjs";
+import { reload } from "../harness/tasks.mjs";
 
 const FAST = { query: "?speed=10&seed=91", context: { permissions: ["clipboard-read", "clipboard-write"] } };
 
@@ -80,8 +81,7 @@ test("a run that has come is kept under a name of its own, and the address forge
   await soon(async () => new Set((await added()).map((key) => key.split("/")[2])).size, 1);
   await other.play();
   const index = await other.commit("incr x");
-  await second.reload();
-  await bootState(second, "running");
+  await reload(second);
   const again = await other.drawn();
   assert.ok(again.servers.some(({ lastIndex }) => lastIndex >= index), "it goes on after a reload");
 });
@@ -112,8 +112,7 @@ test("the branches come along, and the place that is looked at", async (t) => {
   await second.getByRole("button", { name: "Save it" }).click();
   await banner(second).waitFor({ state: "detached" });
   assert.equal((await other.drawn()).digest, past.digest);
-  await second.reload();
-  await bootState(second, "running");
+  await reload(second);
   const again = await other.drawn();
   assert.equal(other.server(again, "S1").role, "stopped");
 });

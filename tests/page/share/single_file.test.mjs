@@ -8,11 +8,10 @@ import { Cluster, allCommitted } from "../harness/cluster.mjs";
 import { dropFile } from "../harness/drop.mjs";
 import { STEP_MS, advance } from "../harness/frames.mjs";
 import { raftglass } from "../harness/native.mjs";
-import { bootState } from "../harness/open.mjs";
 import { openShare } from "../harness/share.mjs";
 import { SINGLE_FILE, offlineProfile, savePage } from "../harness/single-file.mjs";
 import { soon } from "../harness/soon.mjs";
-import { card, press, shows } from "../harness/tasks.mjs";
+import { card, press, reload, shows } from "../harness/tasks.mjs";
 
 const MARKUP = `</script><script>document.title = 'ran'</script><!-- {archive} $& 日志`;
 const LESSON = `// A follower crashes ${MARKUP}
@@ -32,8 +31,7 @@ test("the file takes URL parameters, and a reload restarts its servers from thei
   const page = await (await offlineProfile(t))(SINGLE_FILE, "?servers=3&seed=5&speed=10");
   const cluster = new Cluster(page);
   await cluster.commit("set x 5");
-  await page.reload();
-  await bootState(page, "running");
+  await reload(page);
   const view = await cluster.until((view) => allCommitted(view, 3), "the command and the no-ops of two leaders");
   assert.equal(view.servers.length, 3);
 });

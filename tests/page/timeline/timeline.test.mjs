@@ -5,7 +5,8 @@ import { test } from "node:test";
 import { violations } from "../harness/axe.mjs";
 import { Cluster, storage } from "../harness/cluster.mjs";
 import { openHost } from "../harness/host.mjs";
-import { bootState, openCluster, pastOpen } from "../harness/open.mjs";
+import { openCluster, pastOpen } from "../harness/open.mjs";
+import { reload } from "../harness/tasks.mjs";
 
 /** A paused cluster with a leader that has committed `set x 5`, and its timeline. */
 async function openTimeline(t, seed, options) {
@@ -75,8 +76,7 @@ test("a place that is gone to again is the same, and nothing of it is written", 
   assert.equal((await cluster.until(({ timeUs }) => timeUs === head.timeUs, "the present")).digest, head.digest);
   await press(page, strip, 0.2);
   await moved(cluster, head);
-  await page.reload();
-  await bootState(page, "running");
+  await reload(page);
   const { timeUs } = await cluster.drawn();
   assert.ok(timeUs >= head.timeUs, "the reload has lost what came after the place that was looked at");
 });
@@ -166,8 +166,7 @@ test("a reload of the page brings back the branches that were left", async (t) =
   await page.keyboard.press("2");
   await page.keyboard.press("c");
   await cluster.until((view) => cluster.server(view, "S2").role === "stopped", "S2 to stop");
-  await page.reload();
-  await bootState(page, "running");
+  await reload(page);
   await cluster.stop();
   await pastOpen(page);
   const dialog = await openMenu(page);
