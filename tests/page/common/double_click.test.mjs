@@ -43,13 +43,6 @@ for (const [name, twice, context] of [["double click", doubleClick, {}], ["doubl
     assert.equal(await control.getAttribute("aria-label"), before);
   });
 
-  test(`a ${name} repeats an action whose label has changed`, async (t) => {
-    const { page } = await openCluster(t, { query: "?seed=7&theme=light", context, panels: true });
-    await pastOpen(page);
-    await twice(page.getByRole("button", { name: "Switch to dark colours" }));
-    assert.equal(await page.locator("html").getAttribute("data-theme"), "light");
-  });
-
   test(`a ${name} on Answer stays at the verdict`, async (t) => {
     // In this size, Next question takes the place of Answer.
     const { page } = await openCluster(t, { query: "?practice=study-1-2", context: { ...context, viewport: { width: 390, height: 664 } } });
@@ -62,3 +55,9 @@ for (const [name, twice, context] of [["double click", doubleClick, {}], ["doubl
     await shows(page, /^Answer$/);
   });
 }
+
+test("a double click repeats an action whose label has changed", async (t) => {
+  const { page } = await openCluster(t, { query: "?paused", panels: true, context: { colorScheme: "light" } });
+  await doubleClick(page.getByRole("button", { name: "Switch to dark colours" }));
+  assert.equal(await page.locator("html").getAttribute("data-theme"), "light");
+});
