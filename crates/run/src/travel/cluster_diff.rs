@@ -83,22 +83,15 @@ fn diff_servers(one: &Server, other: &Server) -> Vec<Difference> {
 }
 
 fn diff_raft_states(one: &Raft, other: &Raft) -> Vec<Difference> {
-    let role =
-        pair_if_different(role_kind(one), role_kind(other)).map(|(one, other)| Difference::Role(one, other));
-    let term = pair_if_different(one.term(), other.term()).map(|(one, other)| Difference::Term(one, other));
-    let vote = pair_if_different(one.voted_for(), other.voted_for())
-        .map(|(one, other)| Difference::Vote(one, other));
-    let commit = pair_if_different(one.commit_index(), other.commit_index());
-    let applied = pair_if_different(one.last_applied(), other.last_applied());
     let role_state =
         (role_kind(one) == role_kind(other) && one.role() != other.role()).then_some(Difference::Standing);
     let all = [
-        role,
-        term,
-        vote,
+        if_different(Difference::Role, role_kind(one), role_kind(other)),
+        if_different(Difference::Term, one.term(), other.term()),
+        if_different(Difference::Vote, one.voted_for(), other.voted_for()),
         diff_logs(one.log(), other.log()),
-        commit.map(|(one, other)| Difference::CommitIndex(one, other)),
-        applied.map(|(one, other)| Difference::LastApplied(one, other)),
+        if_different(Difference::CommitIndex, one.commit_index(), other.commit_index()),
+        if_different(Difference::LastApplied, one.last_applied(), other.last_applied()),
         role_state,
     ];
     all.into_iter().flatten().collect()
@@ -113,8 +106,8 @@ fn diff_logs(one: &Log, other: &Log) -> Option<Difference> {
     Some(Difference::Log { from, last })
 }
 
-fn pair_if_different<T: PartialEq>(one: T, other: T) -> Option<(T, T)> {
-    (one != other).then_some((one, other))
+fn if_different<T: PartialEq>(difference: fn(T, T) -> Difference, one: T, other: T) -> Option<Difference> {
+    (one != other).then(|| difference(one, other))
 }
 
 fn role_kind(raft: &Raft) -> RoleKind {

@@ -56,7 +56,7 @@ const CLOSE_SIMILARITY: f64 = 0.08;
 const MIN_SHARE_OF_BEST: f64 = 0.5;
 const MAX_SIMILAR: usize = 6;
 
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct Index {
     entries: Vec<Entry>,
     /// Built on first use, so that the palette opens at once.

@@ -22,6 +22,7 @@ pub struct Props {
 
 /// The virtually scrolled event list. When scrolled to its newest end it follows new events; elsewhere the
 /// visible rows stay in place.
+#[derive(Default)]
 pub struct EventList {
     scroller: NodeRef,
     size_observer: Option<SizeObserver>,
@@ -60,18 +61,7 @@ impl Component for EventList {
     type Properties = Props;
 
     fn create(_: &Context<EventList>) -> EventList {
-        EventList {
-            scroller: NodeRef::default(),
-            size_observer: None,
-            scroll_top: 0.0,
-            size: (0.0, 400.0),
-            heights: BTreeMap::new(),
-            follows: true,
-            anchor: None,
-            reveal_pending: true,
-            focus: None,
-            focus_pending: false,
-        }
+        EventList { size: (0.0, 400.0), follows: true, reveal_pending: true, ..EventList::default() }
     }
 
     fn changed(&mut self, ctx: &Context<EventList>, before: &Props) -> bool {

@@ -38,7 +38,7 @@ pub enum NextStep {
 ///
 /// The host owns the cluster. It calls [`Runner::next`] after each event and each action that the runner
 /// requested, so that the runner observes every event. [`run`] is the simplest host.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Runner {
     lines: Arc<[Line]>,
     /// Zero-based index of the current line.
@@ -59,8 +59,8 @@ pub struct Runner {
     answers: AnswerTracker,
     /// Goals that must be reached before the script ends.
     goals: Goals,
-    /// Whether an unreached goal fails the script.
-    checks_goals: bool,
+    /// Whether the script may end before its goals are reached.
+    skips_goal_check: bool,
     /// The buttons of the lines so far.
     buttons: Vec<Button>,
     /// Likely causes to attach to a failure.
@@ -104,28 +104,14 @@ impl Runner {
     /// Creates a runner at the start of `script`.
     #[must_use]
     pub fn new(script: &Script) -> Runner {
-        Runner {
-            lines: script.lines.as_slice().into(),
-            line: 0,
-            announced: false,
-            started_at: None,
-            actions: VecDeque::new(),
-            event_occurred: false,
-            last_seen: 0,
-            stats: RunStats::default(),
-            answers: AnswerTracker::default(),
-            goals: Goals::default(),
-            checks_goals: true,
-            buttons: Vec::new(),
-            causes: CauseTracker::default(),
-        }
+        Runner { lines: script.lines.as_slice().into(), ..Runner::default() }
     }
 
     /// Creates a runner with an empty script for a run in progress. Earlier events are not counted.
     #[must_use]
     pub fn joining(world: &World) -> Runner {
         let last_seen = world.recent().back().map_or(0, |notification| notification.number);
-        Runner { last_seen, ..Runner::new(&Script::default()) }
+        Runner { last_seen, ..Runner::default() }
     }
 
     /// Replaces the remaining lines with those of `script`, keeping the message counts and client outcomes.
@@ -275,7 +261,9 @@ impl Runner {
 
     /// Fails if any goal has not been reached.
     fn check_goals(&self, world: &World) -> Result<(), Failure> {
-        let Some((line, condition)) = self.goals.next().filter(|_| self.checks_goals) else { return Ok(()) };
+        let Some((line, condition)) = self.goals.next().filter(|_| !self.skips_goal_check) else {
+            return Ok(());
+        };
         let observed = condition.observed(world, &self.stats);
         let failure = self.failure(world, WhyFailed::Unmet { condition: condition.clone(), observed });
         let cause = self.why_goal_is_open(line, world).map(Box::new).or(failure.cause);
@@ -283,7 +271,7 @@ impl Runner {
     }
 
     pub(crate) fn without_goal_check(self) -> Runner {
-        Runner { checks_goals: false, ..self }
+        Runner { skips_goal_check: true, ..self }
     }
 
     /// Observes the new events in `world`, and updates a goal that is not one of the runner's own.

@@ -18,7 +18,7 @@ const MAX_TRIED_STEPS: usize = 1_000;
 
 /// A script with goals that a user has to reach. The lines before the first goal set up the starting state;
 /// the lines after it are a reference solution.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Challenge {
     /// Task description: the notes (`>` narration lines) before the first goal, joined by spaces.
     pub task: String,
@@ -54,15 +54,8 @@ impl Challenge {
     /// Like [`Challenge::of`], but also accepts a playable figure without goals, which is never solved.
     #[must_use]
     pub fn with_optional_goals(script: &Script) -> Option<Challenge> {
-        let mut challenge = Challenge {
-            task: String::new(),
-            goals: Vec::new(),
-            forbidden: Vec::new(),
-            hints: Vec::new(),
-            script: script.clone(),
-            buttons: Vec::new(),
-            hidden: Concept::hidden_in(&script.lines),
-        };
+        let hidden = Concept::hidden_in(&script.lines);
+        let mut challenge = Challenge { script: script.clone(), hidden, ..Challenge::default() };
         let mut task = Vec::new();
         for line in &script.lines {
             match line {

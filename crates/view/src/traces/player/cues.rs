@@ -197,6 +197,7 @@ fn link(cues: &mut [Cue], flights: &[Flight]) -> Vec<Flight> {
     sorted
 }
 
+#[derive(Default)]
 struct Collector<'a> {
     members: &'a [ServerId],
     cues: Vec<Cue>,
@@ -215,16 +216,7 @@ struct Collector<'a> {
 
 impl<'a> Collector<'a> {
     fn new(test: &Test, members: &'a [ServerId]) -> Collector<'a> {
-        let mut collector = Collector {
-            members,
-            cues: Vec::new(),
-            flights: Vec::new(),
-            replies: test.replies_heard(),
-            handled: BTreeSet::new(),
-            sends: BTreeSet::new(),
-            unmatched_steps: BTreeSet::new(),
-            unanswered: Vec::new(),
-        };
+        let mut collector = Collector { members, replies: test.replies_heard(), ..Collector::default() };
         for (_, call) in test.calls() {
             collector.handled.extend(call.handled().and(call.number));
             collector.sends.extend(parties(call).0.map(|from| (from, call.sent)));
