@@ -1,6 +1,6 @@
 //! The values of the `persist` URL parameter.
 
-use super::named_enum::named;
+use raftglass_script::named;
 
 named! {
     /// The browser storage that keeps a run's disks across a reload of the page or its host page.

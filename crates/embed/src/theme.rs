@@ -1,6 +1,6 @@
 //! The values of the `theme` URL parameter.
 
-use super::named_enum::named;
+use raftglass_script::named;
 
 named! {
     /// The color theme of the page.

@@ -5,34 +5,37 @@ use super::{
     apply_count, committed_entries, election_timing, election_winners, message_handling, possible_logs,
     safety_violation, story_outcome, true_statements, user_study,
 };
+use raftglass_script::named;
 use raftglass_sim::Generator;
 use std::fmt;
 
-/// Topic of a question.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum QuestionKind {
-    /// Asks which servers can be elected, or which vote for a candidate.
-    Elected,
-    /// Asks which entries are committed or can still be lost.
-    Committed,
-    /// Asks which logs can exist.
-    Possible,
-    /// Asks how a server handles a message.
-    Message,
-    /// Asks for the outcome of a sequence of partitions and crashes.
-    Story,
-    /// Asks which safety property is violated first when a rule is changed.
-    Rule,
-    /// Asks which safety property is violated first when a server loses state.
-    Lost,
-    /// Asks how often a command is applied.
-    Applied,
-    /// Asks which server wins an election, or when, given timeouts and message delays.
-    Timing,
-    /// Asks which statements about a cluster state are true.
-    Statements,
-    /// The fixed quiz of the Raft user study. Its questions are asked only on explicit request.
-    Study,
+named! {
+    /// Topic of a question.
+    #[derive(PartialOrd, Ord, Hash)]
+    pub enum QuestionKind listed in EVERY {
+        /// Asks which servers can be elected, or which vote for a candidate.
+        Elected = "elected",
+        /// Asks which entries are committed or can still be lost.
+        Committed = "committed",
+        /// Asks which logs can exist.
+        Possible = "possible",
+        /// Asks how a server handles a message.
+        Message = "message",
+        /// Asks for the outcome of a sequence of partitions and crashes.
+        Story = "story",
+        /// Asks which safety property is violated first when a rule is changed.
+        Rule = "rule",
+        /// Asks which safety property is violated first when a server loses state.
+        Lost = "lost",
+        /// Asks how often a command is applied.
+        Applied = "applied",
+        /// Asks which server wins an election, or when, given timeouts and message delays.
+        Timing = "timing",
+        /// Asks which statements about a cluster state are true.
+        Statements = "statements",
+        /// The fixed quiz of the Raft user study. Its questions are asked only on explicit request.
+        Study = "study",
+    }
 }
 
 /// Difficulty of a question, measured by the number of rules that must be combined rather than by cluster
@@ -77,30 +80,6 @@ impl QuestionKind {
         QuestionKind::Timing,
         QuestionKind::Statements,
     ];
-
-    /// Returns the name used in URLs and files, such as `elected`.
-    #[must_use]
-    pub fn name(self) -> &'static str {
-        match self {
-            QuestionKind::Elected => "elected",
-            QuestionKind::Committed => "committed",
-            QuestionKind::Possible => "possible",
-            QuestionKind::Message => "message",
-            QuestionKind::Story => "story",
-            QuestionKind::Rule => "rule",
-            QuestionKind::Lost => "lost",
-            QuestionKind::Applied => "applied",
-            QuestionKind::Timing => "timing",
-            QuestionKind::Statements => "statements",
-            QuestionKind::Study => "study",
-        }
-    }
-
-    /// Returns the kind with the given name, if any.
-    #[must_use]
-    pub fn named(name: &str) -> Option<QuestionKind> {
-        QuestionKind::ALL.iter().copied().chain([QuestionKind::Study]).find(|kind| kind.name() == name)
-    }
 }
 
 impl Level {

@@ -362,7 +362,7 @@ fn statements_questions_are_valid() {
 
 #[test]
 fn each_misconception_has_a_name_and_an_explanation() {
-    for misconception in Misconception::all() {
+    for misconception in Misconception::ALL {
         assert_eq!(Misconception::named(misconception.name()), Some(misconception));
         assert!(!text::misconception(misconception).is_empty());
     }

@@ -1,44 +1,36 @@
 //! The concepts that a script can hide, and the structure of a playable figure, which is a script with buttons.
 
+use crate::named;
 use crate::script::syntax::line_error::{Expected, LineError};
 use crate::script::syntax::lines::Line;
 use crate::script::syntax::reader::Reader;
 use crate::script::syntax::step::Step;
 use crate::script::syntax::subject::{Detail, Subject};
 
-/// An item of a `hide` line: something that the text around a figure has not introduced.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub enum Concept {
-    /// `terms`: the terms of servers and entries.
-    Terms,
-    /// `votes`: each server's vote, and a candidate's count.
-    Votes,
-    /// `timers`: the arcs around the servers.
-    Timers,
-    /// `logs`: the table of the disks.
-    Logs,
-    /// `headings`: "In memory" and "On disk".
-    Headings,
-    /// `citations`: references to the paper.
-    Citations,
-    /// `ring`: the circle of servers. The logs then fill the picture.
-    Ring,
-    /// `commands`: the commands of entries, which then show only their terms.
-    Commands,
+named! {
+    /// An item of a `hide` line: something that the text around a figure has not introduced.
+    #[non_exhaustive]
+    pub enum Concept listed in ALL {
+        /// The terms of servers and entries.
+        Terms = "terms",
+        /// Each server's vote, and a candidate's count.
+        Votes = "votes",
+        /// The arcs around the servers.
+        Timers = "timers",
+        /// The table of the disks.
+        Logs = "logs",
+        /// "In memory" and "On disk".
+        Headings = "headings",
+        /// References to the paper.
+        Citations = "citations",
+        /// The circle of servers. The logs then fill the picture.
+        Ring = "ring",
+        /// The commands of entries, which then show only their terms.
+        Commands = "commands",
+    }
 }
 
-/// The keywords, in the order of [`Concept`].
-const CONCEPT_WORDS: &[&str] =
-    &["terms", "votes", "timers", "logs", "headings", "citations", "ring", "commands"];
-
 impl Concept {
-    /// Returns the keyword in a script.
-    #[must_use]
-    pub fn name(self) -> &'static str {
-        CONCEPT_WORDS[self as usize]
-    }
-
     /// Returns the concepts that a script hides. Bare terms on a disk imply [`Concept::Commands`].
     #[must_use]
     pub fn hidden_in(lines: &[Line]) -> Vec<Concept> {
@@ -63,21 +55,11 @@ impl Concept {
 
     /// Parses one or more items, up to the end of the line.
     pub(crate) fn read_all(reader: &mut Reader<'_>) -> Result<Vec<Concept>, LineError> {
-        let all = [
-            Self::Terms,
-            Self::Votes,
-            Self::Timers,
-            Self::Logs,
-            Self::Headings,
-            Self::Citations,
-            Self::Ring,
-            Self::Commands,
-        ];
         let mut concepts = Vec::new();
         while concepts.is_empty() || !reader.at_end() {
             let word = reader.word();
-            let concept = all.into_iter().find(|concept| concept.name() == word.text);
-            concepts.push(concept.ok_or_else(|| reader.error(word, Expected::OneOf(CONCEPT_WORDS)))?);
+            let concept = Concept::named(word.text);
+            concepts.push(concept.ok_or_else(|| reader.error(word, Expected::OneOf(Concept::NAMES)))?);
         }
         Ok(concepts)
     }

@@ -1,7 +1,8 @@
-//! A macro for enums whose variants have names in URLs.
+//! A macro for enums whose variants have names in scripts, URLs or stored text.
 
-/// Defines an enum with a URL name for each variant, a constant that lists all variants, and conversions to
+/// Defines an enum with a name for each variant, constants that list all variants and names, and conversions to
 /// and from the names.
+#[macro_export]
 macro_rules! named {
     (
         $(#[$about:meta])*
@@ -17,7 +18,10 @@ macro_rules! named {
             /// All variants, in declaration order.
             pub const $all: [$type; [$($name),*].len()] = [$($type::$case),*];
 
-            /// Returns the name used in URLs.
+            /// The names of all variants, in declaration order.
+            pub const NAMES: &[&str] = &[$($name),*];
+
+            /// Returns the variant's name.
             #[must_use]
             pub fn name(self) -> &'static str {
                 match self {
@@ -25,7 +29,7 @@ macro_rules! named {
                 }
             }
 
-            /// Returns the variant with this URL name, if any.
+            /// Returns the variant with this name, if any.
             #[must_use]
             pub fn named(name: &str) -> Option<$type> {
                 $type::$all.into_iter().find(|one| one.name() == name)
@@ -33,5 +37,3 @@ macro_rules! named {
         }
     };
 }
-
-pub(super) use named;
