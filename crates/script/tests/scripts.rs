@@ -10,3 +10,9 @@ mod lesson_lines;
 mod review;
 mod roles;
 mod syntax;
+
+use raftglass_script::script::Script;
+
+fn parse(text: &str) -> Script {
+    Script::parse(text).unwrap_or_else(|errors| panic!("{errors:?}"))
+}

@@ -61,7 +61,7 @@ impl Host {
         let is_new = matches!(run.session.open_result(), OpenResult::New);
         let host = Host {
             follower: if is_new {
-                EventFollower::from_the_beginning()
+                EventFollower::default()
             } else {
                 EventFollower::from_now_on(world).with_latest_violations(run.session.new_violations().len())
             },

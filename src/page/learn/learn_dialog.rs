@@ -123,7 +123,7 @@ impl LearnDialog {
             (None, Step::Questions(chapter)) => {
                 return self.handle_message(run, &LearnMsg::Practise(chapter.questions()));
             }
-            (None, Step::Rules) => script_loading::open_rules(),
+            (None, Step::Rules) => script_loading::rules_start().into(),
             (None, Step::WriteRaft) => return run.on.emit(Msg::WriteRaft(true)),
         };
         self.loading = Some(step);

@@ -108,7 +108,7 @@ fn execute(effect: Effect, run: &mut RunState) {
         Effect::OpenShared(task) => url::follow_fragment(&task.to_fragment()),
         Effect::ContinueAttempt(attempt) => on.emit(task_resumption::continue_attempt(attempt, false).into()),
         Effect::OpenOwnRun => on.emit(OpenRequest::new(RunSource::Own).into()),
-        Effect::OpenRules => on.emit(script_loading::open_rules().into()),
+        Effect::OpenRules => on.emit(OpenRequest::from(script_loading::rules_start()).into()),
         Effect::ResumeStoredTask(id) => task_resumption::resume_task(&id, run),
         Effect::FetchChallenge(card) => task_resumption::reload_challenge(card, on),
         Effect::SetFigureScript(start) => figure_task::set(&start),

@@ -61,11 +61,7 @@ pub fn open_challenge(card: &'static ChallengeCard, previous_run: Option<RunId>)
     })
 }
 
-/// Returns the request that opens *Write the rules* in a run of its own. `TaskMsg::Close` leaves it.
-pub fn open_rules() -> OpenRequest {
-    rules_start().into()
-}
-
+/// Returns the start of *Write the rules* in a run of its own. `TaskMsg::Close` leaves it.
 pub fn rules_start() -> ScriptStart {
     let setup = format!("raftglass servers={} seed={}", opening::DEFAULT_SERVERS, opening::random_seed());
     let script = parse_script(&setup).unwrap_or(Script { lines: Vec::new() });

@@ -1,10 +1,7 @@
 //! Log entries that are written as their terms alone.
 
+use super::parse;
 use raftglass_script::script::{Concept, Expected, Remedy, Script, run};
-
-fn parse(text: &str) -> Script {
-    Script::parse(text).expect("a script")
-}
 
 #[test]
 fn entries_print_as_they_were_written() {

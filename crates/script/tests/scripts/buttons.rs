@@ -1,5 +1,6 @@
 //! Tests of the lines of a playable figure: `button`, `press`, `hide`, and goals in stages.
 
+use super::parse;
 use raftglass_script::script::{
     Cause, Challenge, ConditionWarning, Expected, FigureRule, Script, ScriptPlayer, WhyFailed, run,
 };
@@ -16,10 +17,6 @@ goal "One" when write commits
 goal "Two" when stopped >= 2 and write commits
 goal "Three" when write blocked then write commits
 "#;
-
-fn parse(text: &str) -> Script {
-    Script::parse(text).unwrap_or_else(|errors| panic!("{errors:?}"))
-}
 
 /// Returns the number of goals that some presses reach, for a script and for a reader alike. A dot lets time pass.
 fn reached(figure: &str, presses: &str) -> usize {

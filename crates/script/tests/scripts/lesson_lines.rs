@@ -1,5 +1,6 @@
 //! Tests of the lines that only a lesson's reader sees: `!`, `because` and `show`.
 
+use super::parse;
 use raftglass_script::script::{Expected, PlayerState, Script, ScriptPlayer, run};
 use raftglass_sim::Micros;
 
@@ -15,10 +16,6 @@ crash S1
 show
 > It is down.
 ";
-
-fn parse(text: &str) -> Script {
-    Script::parse(text).expect("a script")
-}
 
 #[test]
 fn lines_round_trip() {

@@ -154,11 +154,8 @@ fn journey_superseded_at(world: &World, journey: &Journey) -> Option<Index> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::common::test_fixture::id;
     use raftglass_raft::{Entry, Log, Term};
-
-    fn id(number: u8) -> ServerId {
-        ServerId::new(number).expect("a server")
-    }
 
     fn view(number: u8, terms: &[u64], on_disk: u64, commit_index: u64) -> LogView {
         let log: Log = terms.iter().map(|term| Entry::noop(Term(*term))).collect();

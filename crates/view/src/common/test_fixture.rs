@@ -4,6 +4,10 @@ use super::views;
 use raftglass_raft::ServerId;
 use raftglass_sim::{Action, Micros, Setup, World};
 
+pub fn id(number: u8) -> ServerId {
+    ServerId::new(number).expect("a server")
+}
+
 pub fn setup() -> Setup {
     Setup::new(7, 5)
 }
@@ -26,7 +30,7 @@ pub fn run_with_faults(quarters: u32, mut observe: impl FnMut(&World)) -> World 
             (3, Some(server), _) => Action::Crash { server },
             (6, _, Some(server)) => Action::Restart { server },
             (_, Some(server), _) => Action::Propose { server, command: format!("set x {round}") },
-            _ => Action::Timeout { server: ServerId::new(2).expect("S2") },
+            _ => Action::Timeout { server: id(2) },
         };
         // The timeout is rejected while S2 is down.
         let _ = world.act(action);

@@ -241,10 +241,7 @@ fn commit_rows(matched: Matched, from: Index, to: Index, term: Term, current: Te
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn id(number: u8) -> ServerId {
-        ServerId::new(number).expect("a server")
-    }
+    use crate::common::test_fixture::id;
 
     fn entry(index: u64, term: u64) -> EntryId {
         EntryId { index: Index(index), term: Term(term) }

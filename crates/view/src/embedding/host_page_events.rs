@@ -23,7 +23,7 @@ struct Position {
     violations: usize,
 }
 
-/// Tracks which events of each branch have been reported to the host page.
+/// Tracks which events of each branch have been reported to the host page. The default starts at the beginning.
 #[derive(Clone, Debug, Default)]
 pub struct EventFollower {
     reported: BTreeMap<BranchId, Position>,
@@ -38,7 +38,7 @@ impl EventFollower {
     /// Creates a follower that skips all events that have already occurred.
     #[must_use]
     pub fn from_now_on(world: &World) -> EventFollower {
-        EventFollower { start: Position::end_of(world), ..EventFollower::from_the_beginning() }
+        EventFollower { start: Position::end_of(world), ..EventFollower::default() }
     }
 
     /// Also reports the last `count` violations before the start.
@@ -46,11 +46,6 @@ impl EventFollower {
     pub fn with_latest_violations(mut self, count: usize) -> EventFollower {
         self.start.violations = self.start.violations.saturating_sub(count);
         self
-    }
-
-    #[must_use]
-    pub fn from_the_beginning() -> EventFollower {
-        EventFollower::default()
     }
 
     /// Calls `report` for each new event. Call this after each change of the run, but not while its past is

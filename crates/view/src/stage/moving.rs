@@ -107,11 +107,8 @@ fn elapsed_fraction(start: Micros, end: Micros, now: Micros) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::common::test_fixture::id;
     use raftglass_sim::{Action, Server};
-
-    fn id(number: u8) -> ServerId {
-        ServerId::new(number).expect("a server")
-    }
 
     #[test]
     fn manual_timer_has_an_arc_when_automatic_timeouts_are_off() {

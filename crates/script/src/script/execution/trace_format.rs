@@ -6,11 +6,24 @@ use std::fmt;
 
 /// Displays a message as `S1@2 → S3 AppendEntries prev=1@1 [2@1 3@2] commit=1`: sender and term, receiver,
 /// kind, fields. Entries are written as `index@term`.
-pub(crate) struct SentMessage<'a>(pub(crate) &'a Message);
-
-/// Displays a lost message as `S1@2 ⇸ S3 AppendEntries …, cut off`: sender and term, receiver, kind, fields,
-/// reason for the loss.
-pub(crate) struct LostMessage<'a>(pub(crate) &'a Message, pub(crate) LossReason);
+/// A lost message has the reason for the loss at its end, as in `S1@2 ⇸ S3 AppendEntries …, cut off`.
+pub(crate) fn message_line(message: &Message, loss: Option<LossReason>) -> impl fmt::Display {
+    fmt::from_fn(move |f| {
+        let Message { from, to, term, body } = message;
+        let arrow = if loss.is_some() { '⇸' } else { '→' };
+        write!(f, "{from}@{term} {arrow} {to} {}", body.kind().name())?;
+        write_fields(body, f)?;
+        f.write_str(match loss {
+            None => "",
+            Some(LossReason::Chance) => ", lost",
+            Some(LossReason::Disconnected) => ", cut off",
+            Some(LossReason::Cut) => ", link cut",
+            Some(LossReason::ReceiverStopped) => ", receiver stopped",
+            Some(LossReason::Dropped) => ", dropped",
+            Some(LossReason::Reloaded) => ", page reloaded",
+        })
+    })
+}
 
 /// Displays a server's ID, term and role, as in `S1@2 leader`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -24,30 +37,6 @@ pub(crate) struct ServerLine {
 /// S3:1}`: ID and term, role, votedFor, last entry as `index@term`, commitIndex, lastApplied and a leader's
 /// matchIndex.
 pub(crate) struct Status<'a>(pub(crate) &'a Server);
-
-impl fmt::Display for SentMessage<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Message { from, to, term, body } = self.0;
-        write!(f, "{from}@{term} → {to} {}", body.kind().name())?;
-        write_fields(body, f)
-    }
-}
-
-impl fmt::Display for LostMessage<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Message { from, to, term, body } = self.0;
-        write!(f, "{from}@{term} ⇸ {to} {}", body.kind().name())?;
-        write_fields(body, f)?;
-        f.write_str(match self.1 {
-            LossReason::Chance => ", lost",
-            LossReason::Disconnected => ", cut off",
-            LossReason::Cut => ", link cut",
-            LossReason::ReceiverStopped => ", receiver stopped",
-            LossReason::Dropped => ", dropped",
-            LossReason::Reloaded => ", page reloaded",
-        })
-    }
-}
 
 fn write_fields(body: &Body, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     match body {

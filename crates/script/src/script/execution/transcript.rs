@@ -5,7 +5,7 @@
 
 use super::failure::Failure;
 use super::runner::Runner;
-use super::trace_format::{LostMessage, SentMessage, ServerLine, Status};
+use super::trace_format::{ServerLine, Status, message_line};
 use crate::script::syntax::lines::{Line, Script};
 use raftglass_node::kv::Answer;
 use raftglass_raft::{AppendReply, Body, EntryId, Index, Message, Payload, Role, ServerId, Term};
@@ -138,14 +138,14 @@ impl TraceWriter {
                 if let Some(message) = self.in_flight.remove(&summary.id)
                     && (changed || !is_routine(&message))
                 {
-                    self.write_effect(&SentMessage(&message));
+                    self.write_effect(&message_line(&message, None));
                 }
             }
             NotificationKind::Lost { trip: summary, why } => {
                 if let Some(message) = self.in_flight.remove(&summary.id)
                     && !is_routine(&message)
                 {
-                    self.write_effect(&LostMessage(&message, *why));
+                    self.write_effect(&message_line(&message, Some(*why)));
                 }
             }
             NotificationKind::Applied { server, apply, answer } => {

@@ -4,7 +4,7 @@ use super::comparison::Comparison;
 use super::condition::{
     Condition, Fact, HistoryStatus, Number, PeerNumber, ServerSelector, ServerStatus, WriteState,
 };
-use super::entries::{Entries, read_entries, read_entry};
+use super::entries::{print_entries, read_entries, read_entry};
 use super::line_error::{Expected, LineError};
 use super::message::Pattern;
 use super::quote;
@@ -267,7 +267,7 @@ impl fmt::Display for Fact {
             Fact::Number(number, comparison) => write!(f, "{} {comparison}", name_of(&NUMBERS, number)),
             Fact::Vote(server) => write!(f, "vote {}", or_none(*server)),
             Fact::Follows(server) => write!(f, "follows {}", or_none(*server)),
-            Fact::Log(entries) => write!(f, "log {}", Entries(entries)),
+            Fact::Log(entries) => write!(f, "log {}", print_entries(entries)),
             Fact::Has(entry) => write!(f, "has {entry}"),
             Fact::Key { key, value: None } => write!(f, "key {} none", quote::Text(key)),
             Fact::Key { key, value: Some(value) } if value == "none" => {

@@ -186,16 +186,11 @@ impl fmt::Display for LogEntry {
     }
 }
 
-/// Displays log entries in script syntax, as in `1:a 2:noop` (term and command), or `empty` if there are
+/// Formats log entries in script syntax, as in `1:a 2:noop` (term and command), or `empty` if there are
 /// none.
-pub(crate) struct Entries<'a>(pub(crate) &'a [LogEntry]);
-
-impl fmt::Display for Entries<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Some((first, rest)) = self.0.split_first() else { return f.write_str(EMPTY) };
-        write!(f, "{first}")?;
-        rest.iter().try_for_each(|entry| write!(f, " {entry}"))
-    }
+pub(crate) fn print_entries(entries: &[LogEntry]) -> String {
+    let words: Vec<String> = entries.iter().map(LogEntry::to_string).collect();
+    if words.is_empty() { EMPTY.to_owned() } else { words.join(" ") }
 }
 
 impl fmt::Display for DiskState {
@@ -204,6 +199,6 @@ impl fmt::Display for DiskState {
         if let Some(vote) = self.vote {
             write!(f, " vote {vote}")?;
         }
-        if self.log.is_empty() { Ok(()) } else { write!(f, " log {}", Entries(&self.log)) }
+        if self.log.is_empty() { Ok(()) } else { write!(f, " log {}", print_entries(&self.log)) }
     }
 }

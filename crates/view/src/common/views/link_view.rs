@@ -125,11 +125,8 @@ impl LinkView {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::common::test_fixture::id;
     use raftglass_sim::Setup;
-
-    fn id(number: u8) -> ServerId {
-        ServerId::new(number).expect("a server's number")
-    }
 
     #[test]
     fn clicks_cycle_through_cut_slow_and_healthy() {

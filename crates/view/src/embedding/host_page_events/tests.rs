@@ -43,7 +43,7 @@ fn reports_the_same_events_at_any_polling_interval() {
     assert!(all.len() > 5_000, "{} events", all.len());
     for every in [1, 7, 100, 2_000, 1_000_000] {
         let mut events = Vec::new();
-        let mut follower = EventFollower::from_the_beginning();
+        let mut follower = EventFollower::default();
         let mut history: Option<History> = None;
         let mut changes = 0;
         let mut gaps = 0;
@@ -69,7 +69,7 @@ fn reports_the_same_events_at_any_polling_interval() {
     }
     // Without a history, the run is replayed from its beginning.
     let mut events = Vec::new();
-    listen(&mut EventFollower::from_the_beginning(), None, BranchId(1), &world, &mut record(&mut events));
+    listen(&mut EventFollower::default(), None, BranchId(1), &world, &mut record(&mut events));
     assert_eq!(events, all);
 }
 
@@ -90,7 +90,7 @@ fn late_follower_skips_earlier_events() {
 fn reports_only_new_events_after_forking_or_switching_branch() {
     let mut world = World::new(setup()).expect("a world");
     let mut history = History::new(&world);
-    let mut follower = EventFollower::from_the_beginning();
+    let mut follower = EventFollower::default();
     let mut events = Vec::new();
     world.advance_to(Micros::from_millis(3_000));
     history.note(&world);
@@ -144,7 +144,7 @@ fn violation_is_reported_once_and_in_order() {
     let mut setup = Setup::new(7, 3);
     setup.rules.persist_vote_before_answer = false;
     let mut world = World::new(setup).expect("a world");
-    let mut follower = EventFollower::from_the_beginning();
+    let mut follower = EventFollower::default();
     let mut events = Vec::new();
     for round in 0..40_u8 {
         world.advance_to(world.now().plus(Micros::from_millis(40)));

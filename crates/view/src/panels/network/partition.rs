@@ -135,12 +135,9 @@ impl FromIterator<ServerSet> for Groups {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::common::test_fixture::id;
     use crate::common::views::cut_off;
     use raftglass_sim::Setup;
-
-    fn id(number: u8) -> ServerId {
-        ServerId::new(number).expect("a server's number")
-    }
 
     fn set(numbers: &[u8]) -> ServerSet {
         numbers.iter().map(|number| id(*number)).collect()

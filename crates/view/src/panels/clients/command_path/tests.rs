@@ -1,6 +1,7 @@
 //! Tests of client command histories, on scripted runs.
 
 use super::*;
+use crate::common::test_fixture::id;
 use raftglass_script::script::{Script, run};
 
 /// Runs a script and returns the resulting cluster.
@@ -18,10 +19,6 @@ const REDIRECTED: &str =
 fn paths(world: &World) -> Vec<CommandPath> {
     let entries = CommandEntries::of(world);
     world.journeys().map(|journey| entries.path(journey)).collect()
-}
-
-fn id(number: u8) -> ServerId {
-    ServerId::new(number).expect("a server")
 }
 
 /// A delivery's server and reason, and the index and fate of its entry.

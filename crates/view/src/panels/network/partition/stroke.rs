@@ -63,11 +63,8 @@ impl Stroke {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::common::test_fixture::id;
     use raftglass_raft::ServerSet;
-
-    fn id(number: u8) -> ServerId {
-        ServerId::new(number).expect("a server's number")
-    }
 
     fn ring() -> Rc<Ring> {
         Rc::new(Ring::new(5, 600.0, 400.0))
