@@ -1,7 +1,7 @@
 //! Tests of actions that choose their servers by role, and of the conditions on the whole cluster.
 
 use super::parse;
-use raftglass_script::script::{ServerRole, WhyFailed, print_action, run};
+use raftglass_script::script::{Script, ServerRole, WhyFailed, print_action, run};
 
 /// Returns the recorded actions of `lines`, in a cluster that S2 leads.
 fn recorded(lines: &str) -> String {

@@ -1,6 +1,6 @@
 //! Lays out marks, commit ticks and term bands on the timeline strip, merging those that would overlap.
 
-use super::marks::{Mark, MarkTarget, TimelineKind};
+use super::marks::Mark;
 use super::spans::{Span, Spans};
 use super::window::Window;
 use raftglass_raft::Term;
@@ -106,6 +106,7 @@ pub fn bands(spans: &Spans, end: Micros, window: Window, width: f64) -> Vec<Band
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::timeline::{MarkTarget, TimelineKind};
     use raftglass_sim::Place;
 
     const WINDOW: Window = Window { from: Micros(0), to: Micros(1_000_000) };
