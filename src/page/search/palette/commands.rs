@@ -18,10 +18,10 @@ use raftglass_text::search::faq::QUESTIONS;
 use raftglass_text::search::palette::page_commands as names;
 use raftglass_text::search::{palette, palette as text, synonyms};
 use raftglass_text::share::{picture, storyboard};
-use raftglass_text::stage::{controls, narration};
+use raftglass_text::stage::narration;
 use raftglass_text::traces::debug_dialog::DEBUG;
 use raftglass_text::write_raft::WRITE_RAFT;
-use raftglass_text::{KEYS_TITLE, Label, Language, NEW_RUN, SHARE_TITLE, timeline};
+use raftglass_text::{KEYS_TITLE, Label, Language, NEW_RUN, PAUSE, PLAY, SHARE_TITLE, STEP, timeline};
 use raftglass_view::common::keys::Command;
 use raftglass_view::embedding::presenter_keys::Press;
 use raftglass_view::learn::course::Step;
@@ -66,9 +66,9 @@ pub fn all(run: &RunState, has_storyboard: bool) -> Vec<PageCommand> {
     let back = TimelineMsg::Jump { kind: None, forward: false };
     let forward = TimelineMsg::Jump { kind: None, forward: true };
     let mut all = vec![
-        command(if run.playback.playing { controls::PAUSE } else { controls::PLAY }, "Space", Msg::PlayPause),
+        command(if run.playback.playing { PAUSE } else { PLAY }, "Space", Msg::PlayPause),
         command(narration::STEP_ON, ".", Msg::StepToNarration),
-        command(controls::STEP, "Shift →", Msg::Step),
+        command(STEP, "Shift →", Msg::Step),
         key(timeline::STEP_BACK, "Shift ←", Command::PreviousEvent).synonyms(synonyms::PAST),
         command(palette::SETTINGS, "", Msg::ShowPanel(Panel::Network)).synonyms(synonyms::SETTINGS),
         key(names::FASTER, "+", Command::Faster).synonyms(synonyms::SPEED),
