@@ -11,3 +11,4 @@ pub(super) mod match_run_to_lesson;
 pub(super) mod permanent_entries;
 pub(super) mod quiz;
 pub(super) mod review;
+mod show_mistakes;

@@ -2,7 +2,7 @@
 
 use super::parse;
 use raftglass_script::script::{
-    Cause, Challenge, ConditionWarning, Expected, FigureRule, Script, ScriptPlayer, WhyFailed, run,
+    Cause, Challenge, Expected, FigureRule, LineWarning, Script, ScriptPlayer, WhyFailed, run,
 };
 use raftglass_sim::ActionError;
 
@@ -150,16 +150,27 @@ fn a_missed_goal_has_its_cause() {
 }
 
 #[test]
+fn an_item_that_the_log_view_cannot_draw_gets_a_warning() {
+    let warnings = |lines: &str| parse(&format!("hide ring\n{lines}\n> Look.")).line_warnings(1_000);
+    let message = "show message RequestVote S1 any";
+    assert_eq!(warnings(&format!("{message} electable")), [(1, LineWarning::SharesMargin)]);
+    assert_eq!(warnings(&format!("{message}\nshow electable")), [(2, LineWarning::SharesMargin)]);
+    assert_eq!(warnings(&format!("{message}\n> First.\nshow electable")), []);
+    assert_eq!(warnings("show values client"), [(1, LineWarning::NeedsRing)]);
+    assert_eq!(parse("show values client\n> Look.").line_warnings(1_000), []);
+}
+
+#[test]
 fn a_doubtful_condition_gets_a_warning() {
-    let warnings = |lines: &str| parse(&format!("{BUTTONS}{lines}")).condition_warnings(1_000);
-    assert_eq!(warnings("goal A when leader"), [(3, ConditionWarning::HoldsFromStart)]);
+    let warnings = |lines: &str| parse(&format!("{BUTTONS}{lines}")).line_warnings(1_000);
+    assert_eq!(warnings("goal A when leader"), [(3, LineWarning::HoldsFromStart)]);
     assert_eq!(warnings("goal A when no leader then leader\ngoal B when leader"), []);
     assert_eq!(
         warnings("goal A when leaders 2\ngoal B when leaders 1\nany-order"),
-        [(4, ConditionWarning::HoldsFromStart)]
+        [(4, LineWarning::HoldsFromStart)]
     );
     assert_eq!(
         warnings("button \"Add\" ask c1 \"incr x\"\ngoal A when leader and write commits"),
-        [(4, ConditionWarning::IgnoresAsk)]
+        [(4, LineWarning::IgnoresAsk)]
     );
 }

@@ -2,7 +2,7 @@
 
 use crate::Label;
 use crate::panels::scripts::{JOINED, failed_at, failure};
-use raftglass_script::script::{ConditionWarning, Doubt, Failure, Key, Review};
+use raftglass_script::script::{Doubt, Failure, Key, LineWarning, Review};
 
 pub const STORYBOARD: Label = label!("Storyboard");
 pub const ABOUT: Label = label!("The storyboard shows all steps, with the answer key or as a handout.");
@@ -88,21 +88,27 @@ pub fn located_doubt(key: &Key) -> Option<String> {
     Some(t!("Line {line}: {warning}", line = key.line + 1, warning = doubt(key)?))
 }
 
-pub fn condition_warning(warning: ConditionWarning) -> &'static str {
+pub fn line_warning(warning: LineWarning) -> &'static str {
     match warning {
-        ConditionWarning::HoldsFromStart => t!(
+        LineWarning::HoldsFromStart => t!(
             "This goal holds from the start, so almost any action reaches it. Describe the change in stages, as in “no leader then leader”."
         ),
-        ConditionWarning::IgnoresAsk => t!(
+        LineWarning::IgnoresAsk => t!(
             "“write …” ignores the commands that “ask” sends. To test such a client, use “c1 answered …” or “c1 waits”."
+        ),
+        LineWarning::SharesMargin => t!(
+            "“message” and “electable” both need the margin beside the logs, so this step labels only one of them. Show them in separate steps."
+        ),
+        LineWarning::NeedsRing => t!(
+            "“values” and “client” are drawn on the ring, which this script hides. Remove them, or “hide ring”."
         ),
     }
 }
 
-/// Describes each doubtful key and condition of a script, with its line.
+/// Describes each doubtful key and line of a script, with its line number.
 pub fn located_warnings(review: &Review) -> impl Iterator<Item = String> {
-    let located = |(line, warning): &(usize, ConditionWarning)| {
-        t!("Line {line}: {warning}", line = line + 1, warning = condition_warning(*warning))
+    let located = |(line, warning): &(usize, LineWarning)| {
+        t!("Line {line}: {warning}", line = line + 1, warning = line_warning(*warning))
     };
     review.keys.iter().filter_map(located_doubt).chain(review.warnings.iter().map(located))
 }

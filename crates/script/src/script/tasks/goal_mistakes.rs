@@ -2,6 +2,7 @@
 
 use super::challenge::Challenge;
 use super::goals::Goal;
+use super::show_mistakes;
 use crate::script::execution::failure::Cause;
 use crate::script::execution::runner::Runner;
 use crate::script::syntax::condition::Condition;
@@ -13,14 +14,18 @@ use raftglass_sim::{Action, Micros, World};
 const MAX_EXTRA_TIME: Micros = Micros::from_millis(5_000);
 const MAX_EXTRA_EVENTS: usize = 10_000;
 
-/// A sign that a condition does not test what its author means.
+/// A sign that a line does not do what its author means.
 #[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ConditionWarning {
+pub enum LineWarning {
     /// A goal holds before the reader has done anything.
     HoldsFromStart,
     /// A condition on writes ignores the script's `ask` actions.
     IgnoresAsk,
+    /// A step of the log view shows both messages and `electable`, but its margin has room for only one.
+    SharesMargin,
+    /// A step of the log view shows `values` or `client`, which only the ring draws.
+    NeedsRing,
 }
 
 impl Runner {
@@ -84,7 +89,7 @@ impl Script {
     /// Returns the warnings with their zero-based lines. It runs the set-up for at most `max_events` events.
     #[doc(hidden)]
     #[must_use]
-    pub fn condition_warnings(&self, max_events: u64) -> Vec<(usize, ConditionWarning)> {
+    pub fn line_warnings(&self, max_events: u64) -> Vec<(usize, LineWarning)> {
         let mut warnings = Vec::new();
         if let Some(challenge) = Challenge::of(self)
             && let Ok(attempt) = challenge.attempt_within(max_events)
@@ -93,7 +98,7 @@ impl Script {
             for (index, line) in self.lines.iter().enumerate() {
                 let Line::Goal { when, .. } = line else { continue };
                 if when.stages().iter().all(|stage| attempt.holds_at_start(stage)) {
-                    warnings.push((index, ConditionWarning::HoldsFromStart));
+                    warnings.push((index, LineWarning::HoldsFromStart));
                 }
                 // A later goal may well ask for the starting state again.
                 if !is_any_order {
@@ -104,8 +109,9 @@ impl Script {
         if self.lines.iter().any(has_ask)
             && let Some(index) = self.lines.iter().position(tests_write)
         {
-            warnings.push((index, ConditionWarning::IgnoresAsk));
+            warnings.push((index, LineWarning::IgnoresAsk));
         }
+        warnings.extend(show_mistakes::warnings(&self.lines));
         warnings
     }
 }

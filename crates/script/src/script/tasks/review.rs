@@ -1,7 +1,7 @@
 //! Checks a lesson for its author: finds each question's key, and the keys that are probably not meant.
 
 use super::answers::JudgedAnswer;
-use super::goal_mistakes::ConditionWarning;
+use super::goal_mistakes::LineWarning;
 use crate::script::execution::failure::{Failure, WhyFailed};
 use crate::script::execution::runner::{NextStep, Runner, is_settled};
 use crate::script::syntax::lines::{Line, Script};
@@ -16,8 +16,8 @@ pub struct Review {
     pub keys: Vec<Key>,
     /// The line that stopped the script, if any.
     pub failure: Option<Failure>,
-    /// The doubtful conditions, with their zero-based lines.
-    pub warnings: Vec<(usize, ConditionWarning)>,
+    /// The warnings about other lines than questions, with their zero-based indexes.
+    pub warnings: Vec<(usize, LineWarning)>,
 }
 
 /// The answer key of a question. All lines are zero-based indexes.
@@ -78,7 +78,7 @@ impl Script {
     pub fn review(&self, max_events: u64) -> Review {
         let mut keys = Vec::new();
         let failure = self.collect_keys(max_events, &mut keys).err();
-        Review { keys, failure, warnings: self.condition_warnings(max_events) }
+        Review { keys, failure, warnings: self.line_warnings(max_events) }
     }
 
     fn collect_keys(&self, max_events: u64, keys: &mut Vec<Key>) -> Result<(), Failure> {
