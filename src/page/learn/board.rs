@@ -42,7 +42,7 @@ impl BoardState {
             (self.planned_for, self.plan) = (Some((lines.to_vec(), text::language())), Plan::of(lines));
         }
         if let Some(plan) = &mut self.plan {
-            plan.make_room_for_messages(world);
+            plan.make_room_for_experiment(world);
         }
         self.board = Some(Rc::new(Board::new(world, scene)));
     }
@@ -68,6 +68,7 @@ impl BoardState {
             ("--table-top", top),
             ("--table-width", layout.table_width()),
             ("--table-row", layout.row),
+            ("--wrapped-words", layout.wrapped_height()),
             ("--label-font", layout.label),
             ("--entry-font", layout.entry_font),
             ("--name-font", layout.name_font()),
@@ -120,7 +121,7 @@ fn max_answers(lines: &[Line]) -> usize {
     questions.map(|lines| lines.iter().filter(|line| line.is_answer()).count()).max().unwrap_or_default()
 }
 
-/// The board's shapes behind the cells, and the narration's marks in front of them.
+/// The board's shapes, and the narration's marks in front of the cells.
 struct Marks {
     board: Rc<Board>,
     layout: Layout,
@@ -131,7 +132,7 @@ struct Marks {
 
 impl DrawOverLogs for Marks {
     fn draw(&self, grid: &Grid, logs: &[LogView]) -> Html {
-        let backdrop = Backdrop {
+        let drawing = Drawing {
             board: self.board.clone(),
             layout: self.layout,
             window: grid.window,
@@ -139,10 +140,10 @@ impl DrawOverLogs for Marks {
             logs: logs.to_vec(),
             reason: self.reason.clone(),
         };
-        let grid = self.layout.grid(grid.window);
+        let grid = self.board.grid(&self.layout, grid.window);
         html! {
             <>
-                { part(backdrop) }
+                { part(drawing) }
                 { self.narration.as_ref().map(|overlay| overlay.marks.draw(&grid, logs)) }
             </>
         }
@@ -150,7 +151,7 @@ impl DrawOverLogs for Marks {
 }
 
 #[derive(PartialEq)]
-struct Backdrop {
+struct Drawing {
     board: Rc<Board>,
     layout: Layout,
     window: Window,
@@ -159,10 +160,15 @@ struct Backdrop {
     reason: Option<Rc<Reason>>,
 }
 
-impl Part for Backdrop {
+impl Part for Drawing {
     fn view(&self) -> Html {
-        let Backdrop { board, layout, window, servers, logs, reason } = self;
+        let Drawing { board, layout, window, servers, logs, reason } = self;
         let table = Table { layout, window: *window, servers, logs };
-        html! { <svg class="backdrop" aria-hidden="true">{ shapes(&board.shapes(table, reason.as_deref())) }</svg> }
+        html! {
+            <>
+                <svg class="backdrop" aria-hidden="true">{ shapes(&board.backdrop(table, reason.as_deref())) }</svg>
+                <svg class="row-labels" aria-hidden="true">{ shapes(&board.labels(table)) }</svg>
+            </>
+        }
     }
 }

@@ -311,7 +311,9 @@ impl Logs {
         let end = self.extent.end();
         let at = overlay.as_ref().and_then(|overlay| overlay.focus).or(*at);
         let target = at.filter(|at| at.0 > 0).and_then(|at| self.extent.towards(at.0, end));
-        self.follow_position = target.unwrap_or(end).floor();
+        // The log view has room for whole columns only. Half a cell would show a term of 10 as 1.
+        let step = if fixed.is_some() { self.extent.column } else { 1.0 };
+        self.follow_position = target.map_or(end, |target| (target / step).floor() * step).floor();
     }
 
     /// Recomputes the column width from the newest commands.
@@ -399,7 +401,15 @@ impl Logs {
         let cell = self.cell();
         let [top, row, band, cell_height] =
             [HEADER_HEIGHT + 1, self.row_height, cell.band(), cell.height - cell.band() - 1].map(f64::from);
-        Grid { window: self.window(), width: self.extent.view, top, row, band, cell_height }
+        Grid {
+            window: self.window(),
+            width: self.extent.view,
+            top,
+            row,
+            band,
+            cell_height,
+            ..Grid::default()
+        }
     }
 
     /// Notes the unsaved entries that a crash has just dropped, until their log changes again.

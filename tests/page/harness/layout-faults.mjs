@@ -162,7 +162,10 @@ export function findFaults({ overlaps, backgrounds, onServers, cropping, scrolli
     const cells = all(".log-row .entry rect").map((element) => ({ element, box: boxOf(element) }));
     cells.forEach(clip);
     const messages = all(".flights :is(.outline, .cargo rect, .arrowhead)").map((element) => ({ element, box: boxOf(element) }));
-    const lines = all(".logs :is(.operand-line, .operand-frame), .backdrop :is(.named, .boundary)").flatMap(pointsOf);
+    // In the log view, a line ends at the opaque plate of a text.
+    const plates = all(".label-plate").map(boxOf);
+    const lines = all(".logs :is(.operand-line, .operand-frame), .backdrop :is(.named, .boundary)").flatMap(pointsOf)
+      .filter((point) => plates.every((plate) => distance(plate, point) > 0));
     for (const { element, name, box } of texts.filter((text) => !text.element.closest(".flights"))) {
       const isForeign = (shape) => !shape.element.parentElement.contains(element);
       const touched = servers.filter((server) => distance(box, server) < server.radius).length;

@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { settled } from "../harness/activity.mjs";
 import { violations } from "../harness/axe.mjs";
+import { advanceUntil } from "../harness/frames.mjs";
 import { openCluster } from "../harness/open.mjs";
 import { soon } from "../harness/soon.mjs";
 import { card, press, shows } from "../harness/tasks.mjs";
@@ -37,7 +38,7 @@ for (const size of [[1280, 720], [800, 580], [390, 664]]) {
     await press(page, "Next");
     await shows(page, "Three servers can win.");
     await settled(page);
-    assert.equal(await page.locator(".backdrop .tick").count(), 3);
+    assert.equal(await page.locator(".row-labels .tick").count(), 3);
     assert.deepEqual(await boxes(page), before);
     assert.deepEqual(await violations(page), []);
   });
@@ -97,4 +98,34 @@ test("a selected server has no second highlight", async (t) => {
   const page = await open(t, "elect S1\n? Does S1 or S2 lead?\n+ S1\n- S2", "Does S1 or S2 lead?");
   await page.locator('[data-server="S1"]').click();
   await soon(() => page.locator("[data-highlight]").evaluateAll((all) => all.map(({ dataset }) => dataset.highlight)), ["S2"]);
+});
+
+const MANUAL = "noop=off election-timeout=60..60s heartbeat=60s latency=10..10ms disk=1..1ms\nhide ring";
+
+test("of two replies on one branch, the labelled one is on top", async (t) => {
+  for (const [first, last, label] of [["S1", "S3", "ok: up to index 0 · to S3"], ["S3", "S1", "no: my term is 2 · to S1"]]) {
+    const script = `raftglass servers=3 ${MANUAL}\nelect S1\nwait 30ms\npartition S1 | S2 S3\nelect S3\nwait 30ms\nheal-all
+timeout ${first}\ntimeout ${last}\nwait 15ms\nshow message AppendEntriesReply S2 any\n> Two replies.`;
+    const page = await open(t, script, "Two replies.");
+    assert.deepEqual(await page.locator(".board li").allTextContents(), [`S2: ${label} · +1 more`]);
+    assert.ok(await isReachable(page.locator(`[data-message][data-from="S2"][data-to="${last}"] > [role=button]`)));
+  }
+});
+
+test("on a phone, an arriving entry stays clear of its receiver's disc", async (t) => {
+  const page = await open(t, `raftglass servers=2 ${MANUAL}\nelect S1\nwait 30ms\npropose S1 "set x 3"\nwait 9ms\n> Nearly there.`, "Nearly there.", [390, 664]);
+  const [arrow, disc] = await Promise.all(['[data-message][data-to="S2"] .arrowhead', '[data-server="S2"] .disc'].map((part) => page.locator(part).boundingBox()));
+  assert.ok(arrow.x + arrow.width <= disc.x + 1, JSON.stringify([arrow, disc]));
+});
+
+test("a figure with buttons shows the first entry after four writes", async (t) => {
+  const script = "raftglass latency=10..10ms\nhide ring\nelect S1\nwait 50ms\n> S1 leads.\nbutton write";
+  const { page } = await openCluster(t, { query: `?speed=10&script=${encodeURIComponent(script)}`, context: { viewport: { width: 800, height: 580 } } });
+  for (const value of [1, 2, 3, 4]) {
+    const button = page.getByRole("button", { name: `Write x = ${value}`, disabled: false });
+    await advanceUntil(button);
+    await button.click();
+  }
+  await advanceUntil(page.locator("#entry-S1-5"));
+  assert.equal(await page.locator('[data-log="S1"] .entry').count(), 5);
 });

@@ -2,6 +2,7 @@
 
 use super::player::lesson::prose;
 use crate::common::views::{LogView, ServerView};
+use crate::stage::board;
 use crate::stage::reason::Reason;
 use crate::stage::service::{Clients, Parts, Values};
 use raftglass_raft::{Decision, Index, ServerId, ServerSet};
@@ -24,6 +25,8 @@ pub struct Scene {
     pub details: Vec<Detail>,
     /// The highlighted servers.
     pub servers: ServerSet,
+    /// The servers that a step of the log view is about, whose rows a reason does not fade.
+    pub mentioned: ServerSet,
     /// The highlighted cells of the logs. A cell may be empty.
     pub entries: Vec<(ServerId, Index)>,
     /// The highlighted messages.
@@ -180,14 +183,22 @@ impl Scene {
         if scene.servers.is_empty() && named != world.members() {
             scene.servers = named;
         }
-        // In the log view, a marked cell or a label already points at its row.
-        let has_details =
-            scene.details.iter().any(|detail| matches!(detail, Detail::Electable | Detail::Reason));
-        let has_marks = has_details || !scene.entries.is_empty() || !scene.messages.is_empty();
-        if scene.hides(Concept::Ring) && has_marks {
-            scene.servers = ServerSet::EMPTY;
+        if scene.hides(Concept::Ring) {
+            scene.adapt_to_log_view(named, world);
         }
         scene
+    }
+
+    /// Leaves each row one highlight and one labelled message. `named` are the servers in the step's text.
+    fn adapt_to_log_view(&mut self, named: ServerSet, world: &World) {
+        self.mentioned = self.servers.iter().chain(named.iter()).collect();
+        self.messages = board::labelled(&self.messages, world);
+        // A marked cell or a label already points at its row.
+        let has_details =
+            self.details.iter().any(|detail| matches!(detail, Detail::Electable | Detail::Reason));
+        if has_details || !self.entries.is_empty() || !self.messages.is_empty() {
+            self.servers = ServerSet::EMPTY;
+        }
     }
 
     /// Returns the picture of a script that has run to its end, which is `world`.

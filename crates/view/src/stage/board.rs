@@ -12,11 +12,15 @@ mod label;
 mod layout;
 mod margin;
 mod marks;
+mod messages;
+mod note;
 mod plan;
+mod refusal;
 #[cfg(test)]
 mod tests;
 
 pub use layout::Layout;
+pub use messages::labelled;
 pub use plan::{Plan, TextRoom};
 
 use crate::common::shape::Shape;
@@ -24,10 +28,12 @@ use crate::common::views::{self, LinkView, LogView, ServerView};
 use crate::learn::scene::Scene;
 use crate::panels::network::partition::Groups;
 use crate::stage::logs::window::Window;
-use crate::stage::reason::Reason;
+use crate::stage::reason::{Grid, Reason};
+use label::Phrase;
 use margin::Margin;
-use raftglass_raft::Index;
-use raftglass_script::script::Detail;
+use note::{Note, Statement};
+use raftglass_raft::{Index, ServerId};
+use raftglass_script::script::{Concept, Detail};
 use raftglass_sim::World;
 
 /// The state of the log view at one moment, apart from its servers and logs.
@@ -61,10 +67,10 @@ impl Board {
     /// Returns the shapes behind the cells, in the stage's coordinates. If `reason` frames any cells, that
     /// replaces the highlights.
     #[must_use]
-    pub fn shapes(&self, table: Table, reason: Option<&Reason>) -> Vec<Shape> {
-        let servers: Vec<ServerView> = table.servers.iter().map(|view| self.scene.server(view)).collect();
+    pub fn backdrop(&self, table: Table, reason: Option<&Reason>) -> Vec<Shape> {
+        let servers = self.shown_servers(table);
         let table = Table { servers: &servers, ..table };
-        let grid = table.layout.grid(table.window);
+        let grid = self.grid(table.layout, table.window);
         let has_frames = reason.is_some_and(|reason| !reason.log_marks(&grid, table.logs).shapes.is_empty());
         let highlighted = if has_frames { &[][..] } else { &self.scene.entries };
         let mut shapes = marks::indexes(table);
@@ -74,12 +80,31 @@ impl Board {
         shapes.extend(gutter::boundaries(table, &self.groups));
         shapes.extend(gutter::lines(table, &self.groups, &self.links));
         shapes.extend(self.margin.heading(table.layout));
-        for (view, log) in table.servers.iter().zip(table.logs) {
-            let head = heads::Words::new(view, &self.scene, table.layout);
-            match self.margin.note(view.id) {
-                Some(note) => shapes.extend(note.draw_with(&head, table, self.last_used(log))),
-                None => shapes.extend(head.draw(table.layout)),
+        for log in table.logs {
+            let note = self.note_beside(log.id, table.layout);
+            if note.is_some_and(|note| !matches!(note.statement, Statement::Side { .. })) {
+                shapes.extend(marks::guide(table, log.id, self.last_used(log)));
             }
+        }
+        shapes
+    }
+
+    /// Returns the rows' words and markers, in the stage's coordinates. They lie in front of a reason's marks, so that
+    /// no line crosses them.
+    #[must_use]
+    pub fn labels(&self, table: Table) -> Vec<Shape> {
+        let (layout, mut shapes) = (table.layout, Vec::new());
+        for (view, log) in self.shown_servers(table).iter().zip(table.logs) {
+            if layout.is_narrow {
+                shapes.extend(marks::words_below(layout, view.id, &self.phrases_below(view)));
+            } else {
+                shapes.extend(heads::beside(view, &self.scene, layout));
+            }
+            if let Some(note) = self.note_beside(view.id, layout) {
+                let lines = note.beside(layout.has_two_lines());
+                shapes.extend(layout.stack(layout.margin_start(), layout.top_of(view.id), &lines));
+            }
+            shapes.extend(marks::hidden_end(table, log, !self.scene.hides(Concept::Terms)));
             if self.shows(Detail::CommitIndex) {
                 shapes.extend(marks::commit_index(table, view));
             }
@@ -88,6 +113,32 @@ impl Board {
             }
         }
         shapes
+    }
+
+    /// Returns the positions at which a reason marks the cells.
+    #[must_use]
+    pub fn grid(&self, layout: &Layout, window: Window) -> Grid {
+        Grid { unfaded: self.scene.mentioned, ..layout.grid(window) }
+    }
+
+    fn shown_servers(&self, table: Table) -> Vec<ServerView> {
+        table.servers.iter().map(|view| self.scene.server(view)).collect()
+    }
+
+    /// Returns a row's label if the margin has room for it. A reader's experiment may have one that the script lacks.
+    fn note_beside(&self, server: ServerId, layout: &Layout) -> Option<&Note> {
+        let fits = |note: &&Note| note.width_beside(layout.has_two_lines()) <= layout.margin();
+        self.margin.note(server).filter(fits)
+    }
+
+    /// Returns the words under a narrow row: those of its head, and then its label.
+    fn phrases_below(&self, view: &ServerView) -> Vec<Phrase> {
+        let note = self.margin.note(view.id).map(Note::below).unwrap_or_default();
+        [heads::below(view, &self.scene)]
+            .into_iter()
+            .chain(note)
+            .filter(|phrase| !phrase.text.is_empty())
+            .collect()
     }
 
     /// Returns the margin's labels for screen readers.

@@ -21,14 +21,14 @@ const BORDER: i32 = 12;
 const MAX_CROWDED_WIDTH: i32 = 1440;
 
 pub fn draw(world: &World, frame: &Frame, reason: Option<&Reason>, scene: &Scene, mut plan: Plan) -> Drawn {
-    plan.make_room_for_messages(world);
+    plan.make_room_for_experiment(world);
+    let (board, logs) = (Board::new(world, scene), &frame.logs);
     let [usual, wide] = [MAX_SIZE.0, MAX_CROWDED_WIDTH].map(|width| Layout::new(plan, width, MAX_SIZE.1));
-    let layout = if wide.columns > usual.columns { wide } else { usual };
+    let layout = if usual.shows_all(board.used_columns(logs)) { usual } else { wide };
     let layout = layout.moved(BORDER - layout.left, BORDER - layout.upper_edge());
     let (width, mut height) = (layout.width() + 2 * BORDER, layout.height() + 2 * BORDER);
     let ring = layout.ring(width.into(), height.into());
 
-    let (board, logs) = (Board::new(world, scene), &frame.logs);
     let newest = board.used_columns(logs).saturating_sub(layout.columns) + 1;
     let first =
         reason.and_then(Reason::focus).or(board.focus()).map_or(newest, |index| index.0.clamp(1, newest));
@@ -36,13 +36,13 @@ pub fn draw(world: &World, frame: &Frame, reason: Option<&Reason>, scene: &Scene
     let table = Table { layout: &layout, window, servers: &frame.servers, logs };
 
     let mut svg = Shape::path("backdrop", format!("M0 0H{width}V{height}H0Z")).to_string();
-    svg += &markup(&board.shapes(table, reason));
+    svg += &markup(&board.backdrop(table, reason));
     svg += &cells(table);
     svg += &still::servers(&ring, frame, scene.servers);
     svg += &still::messages(world, &ring, scene);
     let words = reason.map(|reason| reason.words(world.members()));
     if let Some(words) = words.or_else(|| frame.lost_writes.last().map(LostWrite::words)) {
-        let ((x, y), grid) = (layout.origin(), layout.grid(window));
+        let ((x, y), grid) = (layout.origin(), board.grid(&layout, window));
         let mut marks = reason.map(|reason| reason.log_marks(&grid, logs).shapes).unwrap_or_default();
         marks.extend(frame.lost_writes.iter().filter_map(|write| write.outline(&grid, logs)));
         let inset = BORDER + disks::PADDING;
@@ -51,6 +51,7 @@ pub fn draw(world: &World, frame: &Frame, reason: Option<&Reason>, scene: &Scene
         let _ = write!(svg, "<g transform=\"translate({inset} 0)\">{words}</g>");
         height += words_height + BORDER;
     }
+    svg += &markup(&board.labels(table));
     let markup = format!("<g class=\"board\">{svg}</g>");
     Drawn { markup, style: font_sizes(&layout), description: board.description(), width, height }
 }

@@ -229,13 +229,21 @@ pub(super) fn servers(ring: &Ring, frame: &Frame, highlighted: ServerSet) -> Str
     svg
 }
 
-/// Renders the messages in flight. Those that `scene` shows are highlighted, unless they have a label.
+/// Renders the messages in flight. On the ring, those that `scene` shows are highlighted. In the log view they have a
+/// label instead, and lie on top of the others, which are faded.
 pub(super) fn messages(world: &World, ring: &Ring, scene: &Scene) -> String {
+    let is_shown = |flight: &&InFlight| scene.messages.contains(&flight.id);
     let draw = |in_flight: &InFlight| {
-        let is_highlighted = scene.messages.contains(&in_flight.id) && !ring.is_column();
+        let is_highlighted = is_shown(&in_flight) && !ring.is_column();
         message(ring, &Flight::new(in_flight, 0, world), is_highlighted, scene.hides(Concept::Commands))
     };
-    world.in_flight().take(MAX_MESSAGES).filter_map(draw).collect()
+    if !ring.is_column() || scene.messages.is_empty() {
+        return world.in_flight().take(MAX_MESSAGES).filter_map(draw).collect();
+    }
+    let others: String =
+        world.in_flight().filter(|flight| !is_shown(flight)).take(MAX_MESSAGES).filter_map(draw).collect();
+    let labelled: String = world.in_flight().filter(is_shown).filter_map(draw).collect();
+    format!("<g class=\"unlabelled\" opacity=\"0.35\">{others}</g>{labelled}")
 }
 
 fn message(ring: &Ring, flight: &Flight, is_highlighted: bool, hides_commands: bool) -> Option<String> {

@@ -86,7 +86,7 @@ pub fn log_column<'a>(
 pub fn grid(window: Window, width: f64, row: i32, cell: Cell) -> Grid {
     let [top, row, band, cell_height] =
         [HEADER_HEIGHT, row, cell.band(), cell.height - cell.band() - 1].map(f64::from);
-    Grid { window, width, top, row, band, cell_height }
+    Grid { window, width, top, row, band, cell_height, ..Grid::default() }
 }
 
 /// Renders a sentence and its citation of the paper, as one element per line. See [`lines_of`] for the unit

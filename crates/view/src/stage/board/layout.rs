@@ -1,6 +1,8 @@
 //! The positions and sizes of the log view. Lengths are in CSS pixels.
 
 use super::Plan;
+use super::note::INDENT;
+use super::plan::MAX_WORD_LINES;
 use crate::stage::geometry::{Gutter, Point, Ring};
 use crate::stage::lines_between_servers::px;
 use crate::stage::logs::cell::{Cell, GAP};
@@ -14,7 +16,7 @@ const MIN_WIDE_STAGE: i32 = 600;
 /// The limits of a wide or a narrow layout. A size is the width of a column of terms.
 struct Limits {
     max_size: i32,
-    /// The size below which long logs are cropped instead.
+    /// The size below which only the columns get narrower, and long logs are then cropped.
     min_uncropped_size: i32,
     /// The room beside the table, on both sides together.
     padding: i32,
@@ -50,14 +52,27 @@ const CRASHED_EMS: f64 = 5.8;
 /// More columns than any screen shows. The limit keeps their width within an `i32`.
 const MAX_COLUMNS: u64 = 1_000;
 
+/// The number of columns by which a table is sized if a reader adds entries: enough for a few writes and elections.
+const MIN_OPEN_COLUMNS: u64 = 6;
+
+/// The width, and the length of a command, below which no column is narrowed to show more entries.
+const MIN_COLUMN: i32 = 24;
+const MIN_LETTERS: usize = 5;
+
 /// The size below which a low stage cuts off the last rows, so that the others stay legible.
 const MIN_SIZE: i32 = 20;
 
-const NARROW_GUTTER: i32 = 56;
+/// The distance from a message's centre to the tip of its arrow, and what an entry with a command adds to it.
+const MESSAGE_REACH: i32 = 28;
+const COMMAND_REACH: i32 = 11;
+
+const NARROW_GUTTER: i32 = 62;
 const NARROW_RADIUS: i32 = 16;
 const NARROW_FONT: i32 = 12;
 /// The height of a line under a narrow row.
 const NARROW_LINE: i32 = 16;
+/// The room for a highlight's frame, above and below a narrow row's words together.
+const NARROW_FRAMES: i32 = 4;
 /// The room below the last row for the signs of a reason.
 const SIGNS_HEIGHT: i32 = 14;
 
@@ -89,6 +104,9 @@ pub struct Layout {
     /// The gap between two columns.
     pub(super) gap: i32,
     pub(super) cell_height: i32,
+    /// The number of lines of words under a narrow row, and their maximum width in ems.
+    pub(super) word_lines: usize,
+    pub(super) room_below: f64,
 }
 
 impl Layout {
@@ -98,31 +116,60 @@ impl Layout {
         let is_narrow = width < MIN_WIDE_STAGE;
         let limits = if is_narrow { NARROW } else { WIDE };
         let room = width - limits.padding;
-        let with_size =
-            |size| if is_narrow { Layout::narrow(plan, size, height) } else { Layout::wide(plan, size) };
+        let columns = plan.columns.clamp(if plan.is_open_ended { MIN_OPEN_COLUMNS } else { 1 }, MAX_COLUMNS);
+        let with_size = |size| {
+            let layout =
+                if is_narrow { Layout::narrow(plan, size, room, height) } else { Layout::wide(plan, size) };
+            Layout { columns, column: layout.column.max(layout.min_column(usize::MAX)), ..layout }
+        };
         let fits = |size: &i32| {
             let layout = with_size(*size);
             let fits_height = is_narrow || layout.height() + 12 <= height;
-            fits_height && (layout.width() <= room || *size <= limits.min_uncropped_size)
+            fits_height
+                && (layout.free_width(room) >= layout.table_width() || *size <= limits.min_uncropped_size)
         };
-        let mut layout = with_size((MIN_SIZE..=limits.max_size).rev().find(fits).unwrap_or(MIN_SIZE));
+        let size = (MIN_SIZE..=limits.max_size).rev().find(fits).unwrap_or(MIN_SIZE);
+        let layout = with_size(size).fitted_into(room);
+        let left = (width - layout.width()).max(0) / 2;
+        // Centring leaves the words under a row less room, but no less than the script needs.
+        let lost = f64::from(left - limits.padding / 2) / f64::from(layout.label);
+        let room_below = (layout.room_below - lost).max(layout.words_width());
+        Layout { room_below, ..layout.moved(left, (height - layout.height()).max(0) / 2) }
+    }
 
-        let excess = (layout.width() - room).max(0).unsigned_abs().div_ceil(layout.column.unsigned_abs());
-        layout.columns = layout.columns.saturating_sub(excess.into()).max(1);
-        layout.moved((width - layout.width()).max(0) / 2, (height - layout.height()).max(0) / 2)
+    /// Narrows the columns until all fit into `room`, or else keeps as many as do. An open-ended table fills it.
+    fn fitted_into(self, room: i32) -> Layout {
+        let free = self.free_width(room).max(0);
+        let narrowest = self.min_column(MIN_LETTERS).max(MIN_COLUMN).min(self.column);
+        let column = (free / self.columns as i32).clamp(narrowest, self.column);
+        let fitting = u64::from((free / column).unsigned_abs()).max(1);
+        Layout {
+            column,
+            columns: if self.plan.is_open_ended { fitting } else { fitting.min(self.columns) },
+            ..self
+        }
+    }
+
+    /// Returns the part of `room` that is left for the columns.
+    fn free_width(&self, room: i32) -> i32 {
+        room - (self.cells - self.left) - self.ems(self.margin())
     }
 
     /// Lays out rows with words on both sides, for cells and gaps of `size` together.
     fn wide(plan: Plan, size: i32) -> Layout {
         let (label, gap) = (WIDE_LABEL.of(size), WIDE_GAP.of(size));
         let radius = WIDE_RADIUS.of(size).min(size / 2 - 1);
-        let gutter = if plan.has_gutter { WIDE_GUTTER } else { WIDE_EMPTY_GUTTER }.of(size);
+        let gutter = if plan.has_gutter {
+            WIDE_GUTTER.of(size) + plan.command_reach()
+        } else {
+            WIDE_EMPTY_GUTTER.of(size)
+        };
         let words = match plan {
-            Plan { has_cut_off: true, .. } => DISCONNECTED_EMS,
+            Plan { has_disconnected: true, .. } => DISCONNECTED_EMS,
             Plan { has_gutter: true, .. } => CANDIDATE_EMS,
             _ => CRASHED_EMS,
         };
-        let layout = Layout {
+        Layout {
             plan,
             is_narrow: false,
             label,
@@ -132,23 +179,30 @@ impl Layout {
             head: gutter + radius,
             cells: gutter + 2 * radius + px(f64::from(label) * words),
             top: 2 * label,
-            columns: plan.columns.min(MAX_COLUMNS),
+            columns: plan.columns,
             // A cell with a command has its term above it, as a word and a number.
             column: if plan.letters.is_some() { WIDE_COMMAND_COLUMN.of(size) } else { size },
             row: size + 2 + if plan.has_lane { label * 11 / 10 } else { 0 },
             gap,
             cell_height: size - gap,
-        };
-        layout.widened_for_contents()
+            word_lines: 0,
+            room_below: 0.0,
+        }
     }
 
     /// Lays out rows with words under them. The rows share the stage's `height`, whatever the `size` of a column.
-    fn narrow(plan: Plan, size: i32, height: i32) -> Layout {
-        let (top, lines) = (24, NARROW_LINE + 2 + if plan.has_lane { NARROW_LINE + 4 } else { 0 });
+    fn narrow(plan: Plan, size: i32, width: i32, height: i32) -> Layout {
+        let gutter = if plan.has_gutter { NARROW_GUTTER + plan.command_reach() } else { 0 };
+        let (radius, cells) = (NARROW_RADIUS, gutter + 2 * NARROW_RADIUS + 8);
+        let room_below = f64::from(width - cells) / f64::from(NARROW_FONT);
+        let fitting = plan.words.iter().position(|words| *words <= room_below);
+        let word_lines = fitting.map_or(MAX_WORD_LINES, |position| position + 1);
+        let lines =
+            word_lines as i32 * NARROW_LINE + NARROW_FRAMES + if plan.has_lane { NARROW_LINE + 2 } else { 0 };
+        let top = 24;
         let room = (height - top - plan.signs_height()) / plan.rows;
         let cell_height = (room - lines).min((size - GAP).max(32)).max(MIN_SIZE);
-        let (gutter, radius) = (if plan.has_gutter { NARROW_GUTTER } else { 0 }, NARROW_RADIUS);
-        let layout = Layout {
+        Layout {
             plan,
             is_narrow: true,
             label: NARROW_FONT,
@@ -160,23 +214,24 @@ impl Layout {
             radius,
             left: 0,
             head: gutter + radius,
-            cells: gutter + 2 * radius + 8,
+            cells,
             top,
-            columns: plan.columns.min(MAX_COLUMNS),
+            columns: plan.columns,
             column: size,
             row: room.clamp(cell_height + lines, cell_height + lines + 10),
             gap: GAP,
             cell_height,
-        };
-        layout.widened_for_contents()
+            word_lines,
+            room_below,
+        }
     }
 
-    fn widened_for_contents(self) -> Layout {
-        let needed = match self.plan.letters {
-            Some(letters) => px(self.cell().column_for(letters, Term(1))) + self.gap,
+    /// Returns the width of a column that its entries need, with commands of at most `max_letters`.
+    fn min_column(&self, max_letters: usize) -> i32 {
+        match self.plan.letters {
+            Some(letters) => px(self.cell().column_for(letters.min(max_letters), Term(1))) + self.gap,
             None => self.plan.last_term.to_string().len() as i32 * self.entry_font * 7 / 10 + 4 + self.gap,
-        };
-        Layout { column: self.column.max(needed), ..self }
+        }
     }
 
     /// Returns the same layout at an offset.
@@ -188,8 +243,40 @@ impl Layout {
     /// Returns the width from the gutter to the end of the margin.
     #[must_use]
     pub fn width(&self) -> i32 {
-        let margin = if self.is_narrow { 0 } else { self.ems(self.plan.margin) };
-        self.table_end() + margin - self.left
+        (self.table_end() + self.ems(self.margin())).max(self.cells + self.ems(self.words_width()))
+            - self.left
+    }
+
+    /// Returns the width of the script's longest line under a row, in ems.
+    fn words_width(&self) -> f64 {
+        if self.is_narrow { self.plan.words[self.word_lines - 1].min(self.room_below) } else { 0.0 }
+    }
+
+    /// Returns the height that a narrow row needs for its words beyond their first line.
+    #[must_use]
+    pub fn wrapped_height(&self) -> i32 {
+        self.word_lines.saturating_sub(1) as i32 * NARROW_LINE
+    }
+
+    /// Returns whether the table shows the entries of the script and of `used_columns` without shortening their commands.
+    #[must_use]
+    pub fn shows_all(&self, used_columns: u64) -> bool {
+        self.columns >= self.plan.columns.max(used_columns) && self.column >= self.min_column(usize::MAX)
+    }
+
+    /// Returns the width of the margin, in ems.
+    pub(super) fn margin(&self) -> f64 {
+        if self.is_narrow { 0.0 } else { self.plan.margin[usize::from(self.has_two_lines())] }
+    }
+
+    /// Returns the x at which the margin's labels begin.
+    pub(super) fn margin_start(&self) -> i32 {
+        self.table_end() + self.ems(INDENT)
+    }
+
+    /// Returns whether a wide row is high enough for two lines of words.
+    pub(super) fn has_two_lines(&self) -> bool {
+        self.row >= self.ems(2.5)
     }
 
     /// Returns the height from the indexes to the end of the last row.
@@ -209,7 +296,8 @@ impl Layout {
     pub fn ring(&self, width: f64, height: f64) -> Ring {
         let scale = (f64::from(self.radius) / 26.0).clamp(1.0, 1.35);
         // A message stays clear of the trunk and of the disc.
-        let inner = f64::from(self.rim()) - 14.0 * scale;
+        let reach = f64::from(MESSAGE_REACH + self.plan.command_reach()) * scale;
+        let inner = f64::from(self.head - self.radius) - reach;
         let gutter = Gutter { outer: inner.min(f64::from(self.trunk()) + 24.0 * scale), inner, scale };
         let centre = |row| Point {
             x: f64::from(self.head),
@@ -257,13 +345,12 @@ impl Layout {
     }
 
     /// Returns the positions at which a reason frames the cells.
-    #[must_use]
-    pub fn grid(&self, window: Window) -> Grid {
+    pub(super) fn grid(&self, window: Window) -> Grid {
         let (band, inset) = (self.cell().band(), self.inset());
         let [width, top, row, band, cell_height] =
             [self.table_width(), 1 - inset, self.row, band, self.cell_height - band + 2 * inset]
                 .map(f64::from);
-        Grid { window, width, top, row, band, cell_height }
+        Grid { window, width, top, row, band, cell_height, ..Grid::default() }
     }
 
     /// Returns the font size of a server's name.
@@ -310,12 +397,13 @@ impl Layout {
 
     /// Returns the middle of the line directly under a row's cells.
     pub(super) fn lane_of(&self, server: ServerId) -> i32 {
-        self.top_of(server) + self.cell_height + if self.is_narrow { 9 } else { self.ems(0.6) }
+        self.top_of(server) + self.cell_height + if self.is_narrow { 10 } else { self.ems(0.6) }
     }
 
-    /// Returns the middle of a narrow row's line of words.
-    pub(super) fn words_of(&self, server: ServerId) -> i32 {
-        self.lane_of(server) + if self.plan.has_lane { NARROW_LINE } else { 0 }
+    /// Returns the middles of a narrow row's lines of words.
+    pub(super) fn word_lines_of(&self, server: ServerId) -> impl Iterator<Item = i32> {
+        let first = self.lane_of(server) + if self.plan.has_lane { NARROW_LINE } else { 0 };
+        (0..self.word_lines as i32).map(move |line| first + line * NARROW_LINE)
     }
 
     /// Converts a multiple of the labels' font size to pixels.
@@ -325,6 +413,10 @@ impl Layout {
 }
 
 impl Plan {
+    fn command_reach(&self) -> i32 {
+        if self.letters.is_some() { COMMAND_REACH } else { 0 }
+    }
+
     fn signs_height(&self) -> i32 {
         if self.has_signs { SIGNS_HEIGHT } else { 0 }
     }

@@ -1,6 +1,7 @@
 //! The marks at the cells of the log view: indexes, highlights, commitIndex, matchIndex and nextIndex.
 
-use super::{Layout, Table, label};
+use super::label::{self, Phrase};
+use super::{Layout, Table};
 use crate::common::shape::{Shape, one_decimal};
 use crate::common::views::{LogView, RoleView, ServerView};
 use crate::stage::geometry::Point;
@@ -8,7 +9,7 @@ use crate::stage::outlines::{group, rounded};
 use crate::stage::server_shape::icon;
 use raftglass_raft::{Index, ServerId};
 use raftglass_text::Label;
-use raftglass_text::stage::board as text;
+use raftglass_text::stage::{board as text, log_ends_at};
 
 const MATCH: &str = "M-4.5 0A4.5 4.5 0 1 1 4.5 0A4.5 4.5 0 1 1-4.5 0Z";
 const NEXT: &str = "M0-5 6 4H-6Z";
@@ -45,9 +46,41 @@ pub fn crop_lines(table: Table) -> Vec<Shape> {
     before.chain(after.map(|log| zigzag(log, layout.table_end() + 3))).collect()
 }
 
+/// Returns the last index and term of a log that ends before the first column in view.
+pub fn hidden_end(Table { layout, window, .. }: Table, log: &LogView, has_term: bool) -> Vec<Shape> {
+    let last = log.last();
+    if window.first <= last.index.0.max(1) {
+        return Vec::new();
+    }
+    let width = |words: &str| layout.ems(label::width(words));
+    let mut words = format!("← {}", text::last_entry(last));
+    if !has_term || last.index == Index::ZERO || width(&words) > layout.table_width() {
+        words = log_ends_at(last.index);
+    }
+    let (x, y) = (layout.cells + 4, layout.middle_of(log.id));
+    vec![layout.plate(x, y, width(&words)), layout.label("label", x, y, words)]
+}
+
+/// Returns a line that leads the eye across the empty end of a row to its label.
+pub fn guide(table: Table, server: ServerId, last_used: Index) -> Option<Shape> {
+    let (layout, start) = (table.layout, table.x(last_used.next())?);
+    let (y, end) = (layout.middle_of(server), layout.margin_start() - layout.ems(0.7));
+    Some(Shape::path("guide", format!("M{} {y}.5H{end}", start + 4)))
+}
+
+/// Draws the words under a narrow row. Those for which the script has reserved no line are omitted.
+pub fn words_below(layout: &Layout, server: ServerId, phrases: &[Phrase]) -> Vec<Shape> {
+    let mut shapes = Vec::new();
+    for (line, y) in label::wrap(phrases, layout.room_below).iter().zip(layout.word_lines_of(server)) {
+        shapes.push(layout.plate(layout.cells, y, layout.ems(line.width())));
+        shapes.extend(line.draw(layout, layout.cells, y));
+    }
+    shapes
+}
+
 /// Returns a line below each narrow row whose words are so far from its cells that they could belong to the next row.
 pub fn row_lines(Table { layout, logs, .. }: Table) -> Vec<Shape> {
-    if !layout.is_narrow || !layout.plan.has_lane {
+    if !layout.is_narrow || !layout.plan.has_lane && layout.word_lines < 2 {
         return Vec::new();
     }
     let line =
@@ -81,7 +114,9 @@ pub fn highlights(table: Table, cells: &[(ServerId, Index)]) -> Vec<Shape> {
             }
         }
     }
-    blocks.into_iter().map(|block| block.outline(layout, "named", layout.gap)).collect()
+    // A thin frame stays clear of the words under a narrow row.
+    let (class, extra) = if layout.is_narrow { ("named thin", 2) } else { ("named", layout.gap) };
+    blocks.into_iter().map(|block| block.outline(layout, class, extra)).collect()
 }
 
 impl Block {
@@ -106,7 +141,12 @@ pub fn commit_index(table: Table, view: &ServerView) -> Vec<Shape> {
     if view.standing != RoleView::Leader {
         return vec![bar(top + layout.cell_height)];
     }
-    vec![bar(lane + 5), layout.label("label small strong end", x - 8, lane, text::COMMIT)]
+    let width = layout.ems(label::SMALL * label::width(&text::COMMIT));
+    vec![
+        layout.plate(x - 8 - width, lane, width),
+        bar(lane + 5),
+        layout.label("label small strong end", x - 8, lane, text::COMMIT),
+    ]
 }
 
 /// Returns the marks of the leader's matchIndex and nextIndex under a follower's cells.
@@ -146,7 +186,7 @@ fn pointer(
     overflow: Overflow,
 ) -> Vec<Shape> {
     let (middle, y) = (x + layout.cell_width() / 2, layout.lane_of(server));
-    let (distance, width) = (layout.ems(0.65), layout.ems(0.9 * label::width(&word)));
+    let (distance, width) = (layout.ems(0.65), layout.ems(label::SMALL * label::width(&word)));
     let fits = 2 * distance + width <= layout.column;
     let (symbol_x, class, offset) = match overflow {
         _ if fits => (middle - (distance + width) / 2 + distance / 3, "label small strong", distance),
@@ -156,6 +196,7 @@ fn pointer(
     let scale = one_decimal(f64::from(layout.label) / 14.0);
     let mut shapes = vec![icon("pointer", symbol, (symbol_x, y), &scale)];
     if offset < 0 || symbol_x + offset + width <= layout.table_end() + layout.label {
+        shapes.insert(0, layout.plate(symbol_x + offset - if offset < 0 { width } else { 0 }, y, width));
         shapes.push(layout.label(class, symbol_x + offset, y, word));
     }
     shapes

@@ -1,12 +1,13 @@
 //! The room that a script needs in the log view, found by playing it once.
 
-use super::Board;
-use crate::common::views::{self, LogView, RoleView};
+use super::margin::Margin;
+use super::{Board, heads, label};
+use crate::common::views::{self, LogView};
 use crate::learn::scene::Scene;
 use crate::stage::logs::command_label;
-use raftglass_raft::{Index, Term};
+use raftglass_raft::{Index, Role, Term};
 use raftglass_script::script::{Concept, Detail, Line, PlayerState, Script, ScriptPlayer};
-use raftglass_sim::World;
+use raftglass_sim::{World, facts};
 
 /// Maximum number of steps and texts in the dry run, which blocks the page. Logs that grow later are cropped.
 const MAX_STEPS: usize = 5_000;
@@ -20,6 +21,9 @@ const SAMPLE_ENTRIES: u64 = 24;
 
 /// The length in characters up to which a note fits into two lines beside the buttons.
 const MAX_SHORT_NOTE: usize = 110;
+
+/// Maximum number of lines of words under a narrow row.
+pub const MAX_WORD_LINES: usize = 3;
 
 /// The room that all steps of a script need together.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
@@ -37,10 +41,14 @@ pub struct Plan {
     pub has_lane: bool,
     /// Whether any step has a reason, whose signs are below the last row.
     pub(super) has_signs: bool,
-    /// Whether any server is cut off, which takes the longest word in a row's head.
-    pub(super) has_cut_off: bool,
-    /// The width of the widest label in the margin, in ems.
-    pub(super) margin: f64,
+    /// Whether any row's head says "disconnected", its longest word.
+    pub(super) has_disconnected: bool,
+    /// Whether a reader adds entries, for which the table takes all free width.
+    pub(super) is_open_ended: bool,
+    /// The width of the widest label in the margin in ems, if it has one line and if it has two.
+    pub(super) margin: [f64; 2],
+    /// The width of the longest words under a narrow row in ems, if they have one, two or three lines.
+    pub(super) words: [f64; MAX_WORD_LINES],
     pub text_room: TextRoom,
 }
 
@@ -81,10 +89,14 @@ impl Plan {
         Some(plan)
     }
 
-    /// Adds the gutter once a reader has caused messages that the script does not have.
-    pub fn make_room_for_messages(&mut self, world: &World) {
-        let talks = |role| matches!(role, RoleView::Leader | RoleView::Candidate { .. });
-        self.has_gutter = self.has_gutter || views::on_the_ring(world).any(|view| talks(view.standing));
+    /// Adds room once a reader has caused messages or entries that the script does not have.
+    pub fn make_room_for_experiment(&mut self, world: &World) {
+        self.make_room_for_messages(world);
+        self.is_open_ended |= world.servers().any(|server| server.log().last_index().0 > self.columns);
+    }
+
+    fn make_room_for_messages(&mut self, world: &World) {
+        self.has_gutter |= facts::running(world).any(|raft| !matches!(raft.role(), Role::Follower(_)));
     }
 
     fn play(&mut self, script: &Script, world: &mut World) {
@@ -128,20 +140,33 @@ impl Plan {
         let leader = views::newest_leader(world).map(|(leader, _)| leader);
         let logs: Vec<LogView> = world.servers().map(|server| LogView::new(server, world, leader)).collect();
         self.columns = self.columns.max(board.used_columns(&logs));
-        self.margin = self.margin.max(board.margin.width());
+        self.make_room_for_margin(&board.margin);
         self.has_lane |= board.shows(Detail::CommitIndex) || board.shows(Detail::NextIndex);
-        self.has_cut_off |= !views::cut_off(world).is_empty();
+        for view in views::on_the_ring(world).map(|view| scene.server(&view)) {
+            self.has_disconnected |= heads::says_disconnected(&view, scene);
+            let phrases = board.phrases_below(&view);
+            for (width, lines) in self.words.iter_mut().zip(1..) {
+                *width = width.max(label::wrapped_width(&phrases, lines));
+            }
+        }
         if board.shows(Detail::Reason) {
             self.has_signs = true;
             self.text_room = self.text_room.max(TextRoom::Question);
         }
     }
 
+    fn make_room_for_margin(&mut self, margin: &Margin) {
+        for (width, has_two_lines) in self.margin.iter_mut().zip([false, true]) {
+            *width = width.max(margin.width(has_two_lines));
+        }
+    }
+
     /// Adds room for the attempts at a challenge, which may differ from its solution.
     fn make_room_for_reader(&mut self, lines: &[Line]) {
         self.columns += 1;
-        (self.has_gutter, self.has_signs, self.has_cut_off) = (true, true, true);
-        self.margin = self.margin.max(super::margin::SIDE_WIDTH);
+        (self.has_gutter, self.has_signs, self.has_disconnected) = (true, true, true);
+        self.is_open_ended = true;
+        self.make_room_for_margin(&Margin::of_any_partition());
         // A playable figure has one sentence. Its buttons and goals are in the bar.
         if lines.iter().any(|line| matches!(line, Line::Button(_))) {
             self.text_room = TextRoom::Note;

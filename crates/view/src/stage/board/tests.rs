@@ -171,3 +171,184 @@ fn adjacent_highlights_share_a_frame() {
     let svg = still_of_scene(&world, &scene, Some(plan(&text))).svg;
     assert_eq!(svg.matches("stroke=\"#e69b00\"").count(), 2);
 }
+
+/// A setup in which only the script starts elections and sends heartbeats.
+const MANUAL: &str =
+    "noop=off election-timeout=60..60s heartbeat=60s latency=10..10ms disk=1..1ms\nhide ring";
+
+/// Returns the texts of a script's last step on a stage of this size, each with its position.
+fn words(text: &str, width: i32, height: i32) -> Vec<(String, (i32, i32))> {
+    let (world, scene) = last_step(text);
+    let (layout, board) = (Layout::new(plan(text), width, height), Board::new(&world, &scene));
+    let servers: Vec<ServerView> = views::on_the_ring(&world).collect();
+    let logs: Vec<LogView> = world.servers().map(|server| LogView::new(server, &world, None)).collect();
+    let extent = layout.extent(board.used_columns(&logs));
+    let table =
+        Table { layout: &layout, window: extent.window(extent.end()), servers: &servers, logs: &logs };
+    let placed = |shape| match shape {
+        Shape::Words { words, at, .. } => Some((words, at)),
+        _ => None,
+    };
+    board.labels(table).into_iter().filter_map(placed).collect()
+}
+
+fn texts(text: &str, width: i32, height: i32) -> Vec<String> {
+    words(text, width, height).into_iter().map(|(words, _)| words).collect()
+}
+
+#[test]
+fn with_two_leaders_the_labelled_reply_names_its_receiver_and_is_on_top() {
+    let text = format!(
+        "raftglass servers=3 {MANUAL}\nelect S1\nwait 30ms\npartition S1 | S2 S3\nelect S3\nwait 30ms\nheal-all
+timeout S3\ntimeout S1\nwait 15ms\nshow message AppendEntriesReply S2 any\n> Two replies."
+    );
+    assert_eq!(labels(&text), ["S2: no: my term is 2 · to S1 · +1 more"]);
+    let (world, scene) = last_step(&text);
+    let marked = world.in_flight().filter(|flight| scene.messages.contains(&flight.id));
+    assert_eq!(marked.map(|flight| flight.message.to.number()).collect::<Vec<_>>(), [1]);
+}
+
+#[test]
+fn a_still_draws_the_labelled_message_last() {
+    let text = format!(
+        "raftglass servers=2 {MANUAL}\nelect S1\nwait 30ms\npropose S1 \"a\"\nwait 2ms\ntimeout S1
+show message AppendEntries S1 S2\n> Two requests."
+    );
+    let (world, mut scene) = last_step(&text);
+    scene.messages = world.in_flight().map(|flight| flight.id).take(1).collect();
+    let svg = still_of_scene(&world, &scene, Some(plan(&text))).svg;
+    let faded = svg.find("<g opacity=\"0.35\">").expect("faded messages");
+    let others_end = faded + svg[faded..].find("</g></g></g>").expect("their end");
+    assert!(svg[others_end..].contains(">a</text>"), "{svg}");
+}
+
+#[test]
+fn a_refused_vote_has_the_reason_that_the_voter_recorded() {
+    let start = format!(
+        "raftglass servers=5 {MANUAL}
+disk S2 holds term 1 vote S5\ndisk S3 holds log 1\ndisk S4 holds term 7\n"
+    );
+    let show = "show message RequestVoteReply any S1\n> Why?";
+    let expected =
+        ["S2: no: voted S5", "S3: no: my log is newer", "S4: no: my term is 7", "S5: ok: vote for S1"];
+    assert_eq!(labels(&format!("{start}timeout S1\nwait 15ms\n{show}")), expected);
+
+    // The reason stays that of the decision, although the voter has since voted for another candidate.
+    let later = "timeout S1\nwait 15ms\nhold RequestVoteReply S3 S1\ndisconnect S4\ntimeout S3\nwait 50ms\n";
+    assert!(labels(&format!("{start}{later}{show}"))[0].starts_with("S3: no: my log is newer"));
+
+    let forgotten = format!("{later}{}", "propose S3 \"a\"\nwait 30ms\n".repeat(40));
+    assert_eq!(labels(&format!("{start}{forgotten}{show}")), ["S3: no · to S1"]);
+}
+
+#[test]
+fn a_refusal_has_no_hint_that_the_leader_ignores() {
+    let text = BACKUP.replace("noop=off", "noop=off backtracking=one-by-one");
+    let refusals = labels(&format!("{text}\nshow message AppendEntriesReply any S1\n> Why?"));
+    assert_eq!(refusals, ["S2", "S3", "S4"].map(|row| format!("{row}: no: mismatch at index 3")));
+}
+
+#[test]
+fn a_request_names_its_terms_and_a_heartbeat_its_commit_index() {
+    let show = "show message AppendEntries S1 S2\n> Look.";
+    let two_terms =
+        format!("raftglass servers=2 {MANUAL}\ndisk S1 holds log 5 6\nelect S1\nwait 25ms\n{show}");
+    assert_eq!(labels(&two_terms), ["S2: 2 entries, terms 5–6 at the log's start"]);
+    let heartbeat =
+        format!("raftglass servers=2 {MANUAL}\nelect S1\npropose S1 \"a\"\nwait 90ms\ntimeout S1\n{show}");
+    assert_eq!(labels(&heartbeat), ["S2: heartbeat after index 1 (term 1) · commit 1"]);
+}
+
+#[test]
+fn a_cut_that_changes_a_count_is_named() {
+    let expected = [
+        "S1: could get 3 votes, majority",
+        "S2: could get 2 votes, majority · no link to S3",
+        "S3: could get 2 votes, majority · no link to S2",
+    ];
+    assert_eq!(labels("raftglass servers=3\nhide ring\ncut S2 S3\nshow electable\n> Why?"), expected);
+}
+
+#[test]
+fn each_band_of_a_partition_names_its_side() {
+    let expected = ["S1: 2 of 5 · no majority", "S5: with S1 · no majority", "S2: 3 of 5 · majority"];
+    assert_eq!(labels("hide ring\npartition S1 S5 | S2 S3 S4\n> Apart."), expected);
+}
+
+#[test]
+fn disconnected_replaces_no_role_or_vote() {
+    let start = format!("raftglass servers=3 {MANUAL}\nelect S1\nwait 30ms\ndisconnect S1\ndisconnect S2");
+    let heads = |show: &str| {
+        let mut heads = texts(&format!("{start}\nshow {show}\n> Alone."), 1280, 568);
+        heads.retain(|words| words != "term 1");
+        heads
+    };
+    assert_eq!(heads("votes"), ["leader", "voted S1", "voted S1"]);
+    assert_eq!(heads("S1"), ["leader", "disconnected"], "nobody has disconnected S3");
+}
+
+#[test]
+fn on_a_phone_a_label_follows_the_head_or_wraps() {
+    let sides = format!("raftglass {MANUAL}\nelect S1\npartition S1 S2 | S3 S4 S5\n> Apart.");
+    let requests = format!("{BACKUP}\nwait 10ms\nshow message AppendEntries S1 any\n> Again.");
+    let cases =
+        [(sides, ["leader · term 1", "no majority"]), (requests, ["term 7", "after index 1 (term 4)"])];
+    for (text, expected) in cases {
+        for width in [390, 320] {
+            let all = words(&text, width, 400);
+            assert!(expected.iter().all(|part| all.iter().any(|(words, _)| words.contains(part))), "{all:?}");
+            assert!(
+                all.iter()
+                    .all(|(words, (x, _))| f64::from(*x) + 12.0 * label::width(words) <= f64::from(width)),
+                "{all:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_log_that_ends_out_of_view_names_its_last_entry() {
+    let text = format!(
+        "raftglass servers=3\nhide ring\ndisk S1 holds log{}\ndisk S2 holds log 1 2\n> Long.",
+        " 1".repeat(60)
+    );
+    let all = texts(&text, 800, 400);
+    assert!(
+        all.contains(&"← last index 2 (term 2)".to_owned()) && all.contains(&"empty".to_owned()),
+        "{all:?}"
+    );
+}
+
+#[test]
+fn columns_get_narrower_before_any_is_cropped() {
+    let plan =
+        plan(&format!("{FIGURE_7}\ntimeout S2\nwait 15ms\nshow message RequestVoteReply any S2\n> Replies."));
+    assert_eq!(Layout::new(plan, 800, 330).columns, 12);
+}
+
+#[test]
+fn a_readers_entries_get_the_free_width() {
+    let start = "hide ring\nelect S1\nwait 50ms\n> Try it.";
+    let mut continued = plan(start);
+    let more = format!("{start}\n{}", "propose S1 \"set x 1\"\n".repeat(4));
+    continued.make_room_for_experiment(&run(&parse(&more)).expect("a run"));
+    for plan in [plan(&format!("{start}\nbutton write")), continued] {
+        for (width, height) in [(1280, 500), (800, 400), (390, 400)] {
+            let layout = Layout::new(plan, width, height);
+            assert!(layout.columns >= 5 && layout.width() <= width, "{layout:?}");
+            assert!(width - layout.width() < 48 + layout.column, "{layout:?}");
+        }
+    }
+}
+
+#[test]
+fn a_reason_does_not_fade_the_rows_that_the_text_names() {
+    let script =
+        parse(&format!("raftglass {MANUAL}\ndisk S2 holds log 1\ntimeout S1\nwait 15ms\nshow reason\n> x"));
+    let world = run(&script).expect("a run");
+    let veils = |text: &str| {
+        let scene = Scene::at(&script.lines, script.lines.len() - 1, text, &world);
+        still_of_scene(&world, &scene, Plan::of(&script.lines)).svg.matches("fill-opacity=\"0.6\"").count()
+    };
+    assert_eq!([veils("Look."), veils("S1, S2, S3, S4 and S5.")], [3, 0]);
+}

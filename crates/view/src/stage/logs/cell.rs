@@ -194,8 +194,9 @@ fn draw(
         shapes.push(Shape::words(class, (head + width) / 2, baseline(height / 2), command));
     }
     if conflicts {
-        // A lone term leaves room for the line inside its box.
-        let (margin, y) = if cell.has_only_term { (width / 5, height * 6 / 7) } else { (3, height) };
+        // A lone term leaves room for the line inside its box, unless that is low.
+        let inside = (height * 6 / 7).max(baseline(height / 2) + 4).min(height);
+        let (margin, y) = if cell.has_only_term { (width / 5, inside) } else { (3, height) };
         shapes.push(Shape::path("conflict-mark", format!("M{margin} {y}H{}", width - margin)));
     }
     shapes

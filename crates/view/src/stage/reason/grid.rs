@@ -6,10 +6,10 @@ use crate::stage::geometry::Point;
 use crate::stage::logs::cell::GAP;
 use crate::stage::logs::window::Window;
 use crate::stage::outlines::{group, rounded};
-use raftglass_raft::Index;
+use raftglass_raft::{Index, ServerSet};
 
 /// The positions of the logs' cells, in CSS pixels from the left end of the row of indexes.
-#[derive(Clone, Copy, PartialEq, Debug)]
+#[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Grid {
     pub window: Window,
     pub width: f64,
@@ -20,6 +20,8 @@ pub struct Grid {
     /// The height of the terms' bands, which are above the cells.
     pub band: f64,
     pub cell_height: f64,
+    /// The rows that a comparison of two others does not fade.
+    pub unfaded: ServerSet,
 }
 
 impl Grid {

@@ -184,8 +184,9 @@ impl Canvas<'_> {
     }
 
     fn fade_all_but(&mut self, servers: [ServerId; 2]) {
-        let Grid { top, row: height, width, .. } = *self.grid;
-        for (row, _) in self.logs.iter().enumerate().filter(|(_, log)| !servers.contains(&log.id)) {
+        let Grid { top, row: height, width, unfaded, .. } = *self.grid;
+        let is_faded = |log: &LogView| !servers.contains(&log.id) && !unfaded.contains(log.id);
+        for (row, _) in self.logs.iter().enumerate().filter(|(_, log)| is_faded(log)) {
             let path =
                 format!("M-1 {}H{}v{}H-1Z", px(top + height * row as f64 - 1.0), px(width), px(height));
             self.shapes.push(Shape::path("operand-veil", path));

@@ -207,7 +207,7 @@ fn draw(reason: &Reason, world: &World, seed: u64) {
     let logs: Vec<_> = world.servers().map(|server| LogView::new(server, world, None)).collect();
     let width = (seed % 4 * 110) as f64;
     let window = Window { first: 1 + seed % 7, columns: seed % 4 * 2, cut: 0.0, column: 55.0 };
-    let grid = Grid { window, width, top: 25.0, row: 22.0, band: 0.0, cell_height: 13.0 };
+    let grid = Grid { window, width, top: 25.0, row: 22.0, band: 0.0, cell_height: 13.0, ..Grid::default() };
     let ring = Ring::round(logs.len(), width, width / 2.0);
     let marks = [reason.log_marks(&grid, &logs).shapes, reason.ring_marks(&ring, world.members())];
     let markup: String = marks.concat().iter().map(ToString::to_string).collect();

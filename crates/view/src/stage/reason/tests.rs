@@ -37,7 +37,15 @@ fn logs(world: &World) -> Vec<LogView> {
 /// Returns a grid whose cells are 100 px apart in both directions, so that a position names its cell.
 fn grid(first: u64, columns: u64) -> Grid {
     let window = Window { first, columns, cut: 0.0, column: 100.0 };
-    Grid { window, width: 100.0 * columns as f64, top: 100.0, row: 100.0, band: 0.0, cell_height: 90.0 }
+    Grid {
+        window,
+        width: 100.0 * columns as f64,
+        top: 100.0,
+        row: 100.0,
+        band: 0.0,
+        cell_height: 90.0,
+        ..Grid::default()
+    }
 }
 
 /// Lists the frames and signs of some marks. A frame or a sign has the row and the column of its centre.
