@@ -12,7 +12,7 @@ const overlaps = [
   // In the log view, a notice covers the title for a few seconds.
   [".without-ring .brief", ".lesson-place"],
   // The bar of a challenge sticks to the window's edge, and the page scrolls behind it.
-  [".challenge > :is(.deck, .strip)", "main"],
+  [".challenge > :is(.deck, .strip)", "main, .action-bar"],
 ];
 
 /** Parts that may lie on the empty area of another box or control, though not on its contents. */
