@@ -57,8 +57,10 @@ pub struct AnswersView {
     pub yes: AnswerView,
     /// Runs in which a condition did not hold.
     pub no: AnswerView,
-    /// Runs in which a line could not be executed.
+    /// Runs that did not reach the question.
     pub impossible: AnswerView,
+    /// The share of yes among the runs that reached the question, and the reasons why others did not. One per line.
+    pub summary: String,
     /// All runs as CSV, with one row per run.
     pub csv: String,
 }
@@ -89,7 +91,8 @@ pub fn ask(question: &Question, runs: u64) -> Result<AnswersView, SetupError> {
         }
     };
     let (yes, no, impossible) = (view(Answer::Yes), view(Answer::No), view(Answer::Impossible));
-    Ok(AnswersView { runs: samples.len() as u64, yes, no, impossible, csv: csv(&samples) })
+    let summary = rules::summary(question, &samples).join("\n");
+    Ok(AnswersView { runs: samples.len() as u64, yes, no, impossible, summary, csv: csv(&samples) })
 }
 
 #[cfg(test)]
@@ -97,6 +100,16 @@ pub fn ask(question: &Question, runs: u64) -> Result<AnswersView, SetupError> {
 mod tests {
     use super::*;
     use raftglass_raft::{CheckPrevLog, Rules};
+
+    #[test]
+    fn a_failed_election_is_counted_apart() {
+        let text = "raftglass loss=500000; elect S1 within 1s; crash S1; wait until leader within 300ms";
+        let view = ask(&Question::parse(text, Setup::new(1, 5)).expect("a question"), 40).expect("a cluster");
+        let (yes, counted, impossible) = (view.yes.runs, view.yes.runs + view.no.runs, view.impossible.runs);
+        assert!(counted > 0 && impossible > 0 && counted + impossible == view.runs, "{view:?}");
+        assert!(view.summary.starts_with(&format!("Yes in {yes} of {counted} runs")), "{view:?}");
+        assert!(view.summary.contains(&format!("\nNot counted: {impossible} of 40 runs")), "{view:?}");
+    }
 
     #[test]
     fn found_run_is_reproducible() {

@@ -60,16 +60,18 @@ impl SearchArgs {
     /// Runs the search. Prints a violating run as a script, with its description on standard error, or prints
     /// how many runs answer the `--ask` question with yes.
     pub(super) fn run(self, host: &mut dyn Host) -> Outcome {
-        let outcome = match self.request.goal {
+        let outcome = match &self.request.goal {
             Goal::Breach(_) => find_violation(*self.request, host),
-            Goal::Answers(_) => ask_all(&self.request, host).map(|samples| {
+            Goal::Answers(question) => ask_all(&self.request, host).map(|samples| {
+                let summary = rules::summary(question, &samples).join("\n");
                 if self.csv {
                     host.print(search::csv(&samples).trim_end());
                     // The CSV is usually redirected to a file, so print the summary to standard error.
-                    host.print_error(&rules::answered(&samples));
+                    host.print_error(&summary);
                     return Outcome::Passed;
                 }
-                print_answers(&samples, host)
+                host.print(&summary);
+                print_examples(&samples, host)
             }),
         };
         outcome.unwrap_or_else(|error| fail(&error.to_string(), host))
@@ -128,9 +130,8 @@ fn ask_all(request: &SearchRequest, host: &mut dyn Host) -> Result<Vec<Sample>, 
     Ok(samples)
 }
 
-/// Prints the number of runs with each answer, and an example seed for each.
-fn print_answers(samples: &[Sample], host: &mut dyn Host) -> Outcome {
-    host.print(&rules::answered(samples));
+/// Prints an example seed for each answer.
+fn print_examples(samples: &[Sample], host: &mut dyn Host) -> Outcome {
     for (answer, _) in Answer::ALL {
         if let Some(sample) = samples.iter().find(|sample| sample.answer == answer) {
             host.print(&rules::example(sample));

@@ -34,3 +34,9 @@ test("a question is answered by many runs, and a run of each answer can be opene
     assert.equal(thrown(() => searchRuns({}, 5, mistaken)).name, "ScriptError", mistaken);
   }
 });
+
+test("runs that do not reach the question are counted apart", () => {
+  const { runs, yes, no, impossible, summary } = searchRuns({}, 40, "raftglass loss=500000; elect S1 within 1s; crash S1; wait until leader within 300ms");
+  assert.ok(impossible.runs > 0 && yes.runs + no.runs + impossible.runs === runs);
+  assert.match(summary, new RegExp(`^Yes in ${yes.runs} of ${yes.runs + no.runs} runs .*\nNot counted: ${impossible.runs} of 40 runs`));
+});

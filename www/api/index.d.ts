@@ -276,8 +276,13 @@ export interface QuestionResult {
   yes: RunsWithAnswer;
   /** Those in which something did not. */
   no: RunsWithAnswer;
-  /** Those in which a line could not be carried out, such as a command for a server that had stopped. */
+  /**
+   * Those that did not reach the question: a line could not be executed, or an `elect` before the last line timed out. A share
+   * should leave them out, as in `yes.runs / (yes.runs + no.runs)`.
+   */
   impossible: RunsWithAnswer;
+  /** The result as the page and the CLI state it: the share of yes, and then a line for each reason why runs are not counted. */
+  summary: string;
   /** All runs as a CSV table, a line for each: `seed,answer,time_us`, the time in microseconds of its virtual time. */
   csv: string;
 }

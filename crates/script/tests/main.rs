@@ -6,3 +6,4 @@ mod parsing;
 mod proptest_generators;
 mod scripts;
 mod search;
+mod survey;

@@ -1,10 +1,8 @@
-//! Tests that the search finds a failure for each disabled rule and none with all rules enabled, and tests of
-//! surveys.
+//! Tests that the search finds a failure for each disabled rule and none with all rules enabled.
 
 use raftglass_raft::{CheckPrevLog, Rules, UpToDate};
-use raftglass_script::script::Expected;
-use raftglass_script::search::{Answer, Breach, BrokenRun, Goal, Question, Sample, Search, SearchRequest};
-use raftglass_sim::{Invariant, Setup, Span};
+use raftglass_script::search::{Breach, BrokenRun, Search};
+use raftglass_sim::{Invariant, Setup};
 
 const ON: fn() -> Rules = Rules::default;
 
@@ -117,74 +115,4 @@ fn shards_partition_seeds_deterministically() {
     let seeds = [run(0), run(1)].map(|found| found.record.setup().seed);
     assert_eq!(seeds.map(|seed| seed % 2), [1, 0]);
     assert_eq!(run(0), run(0), "the same search finds the same run");
-}
-
-/// Surveys `runs` five-server clusters with this election timeout range, in milliseconds.
-fn ask(question: &str, (min, max): (u64, u64), runs: u64) -> Vec<Sample> {
-    let mut setup = Setup::new(1, 5);
-    setup.dials.election_timeout = Span::millis(min, max);
-    let question = Question::parse(question, setup).expect("a question");
-    SearchRequest::whole(Goal::Answers(question), runs).ask_all().expect("a cluster")
-}
-
-fn count(samples: &[Sample], answer: Answer) -> usize {
-    samples.iter().filter(|sample| sample.answer == answer).count()
-}
-
-#[test]
-fn wide_timeout_range_reduces_split_votes() {
-    let split = |timeouts| {
-        let samples = ask("wait until leader; expect any term >= 2", timeouts, 300);
-        assert_eq!(count(&samples, Answer::Yes) + count(&samples, Answer::No), 300);
-        count(&samples, Answer::Yes)
-    };
-    let (wide, narrow) = (split((150, 300)), split((150, 160)));
-    assert!(wide * 3 < narrow, "{wide} and {narrow} of 300");
-}
-
-#[test]
-fn survey_answer_matches_script_result() {
-    let text = "elect S1; propose S1 \"set x 5;6\"; crash S1; wait until leader within 300ms";
-    let question = Question::parse(text, Setup::new(1, 5)).expect("a question");
-    let samples = ask(text, (150, 300), 40);
-    assert!(count(&samples, Answer::Yes) > 0 && count(&samples, Answer::No) > 0, "{samples:?}");
-    for sample in samples {
-        let script = raftglass_script::script::Script::parse(&question.script(sample.seed).to_string())
-            .expect("a script");
-        assert_eq!(raftglass_script::script::run(&script).is_ok(), sample.answer == Answer::Yes);
-    }
-    let samples = ask("crash S1; propose S1 \"set x 5\"", (150, 300), 3);
-    assert_eq!(count(&samples, Answer::Impossible), 3);
-}
-
-#[test]
-fn question_overrides_setup_and_reports_errors() {
-    let parse = |text| Question::parse(text, Setup::new(1, 5));
-    assert_eq!(parse("raftglass servers=3 seed=9; wait 1s").expect("a question").setup, Setup::new(9, 3));
-    assert_eq!(parse("wait 1s; expect x").expect_err("a mistake")[0].line, 2);
-    for nothing in ["", " ; \n", "// wait 1s", "raftglass servers=3"] {
-        assert_eq!(parse(nothing).expect_err("no question")[0].error.expected, Expected::Step, "{nothing:?}");
-    }
-}
-
-#[test]
-fn example_questions_yield_both_answers() {
-    for question in Question::EXAMPLES {
-        let samples: Vec<Sample> = [(150, 155), (150, 300), (50, 3000)]
-            .into_iter()
-            .flat_map(|timeouts| ask(question, timeouts, 40))
-            .collect();
-        let (yes, no) = (count(&samples, Answer::Yes), count(&samples, Answer::No));
-        assert!(yes > 0 && no > 0 && yes + no == samples.len(), "{question}: {yes} yes, {no} no");
-    }
-}
-
-#[test]
-fn sharded_survey_matches_unsharded() {
-    let question = Question::parse("wait until leader", Setup::new(7, 3)).expect("a question");
-    let whole = SearchRequest::whole(Goal::Answers(question), 10);
-    let share = |number| SearchRequest { share: (number, 3), ..whole.clone() }.ask_all().expect("a cluster");
-    let mut samples: Vec<Sample> = (0..3).flat_map(share).collect();
-    samples.sort_unstable();
-    assert_eq!(samples, whole.ask_all().expect("a cluster"));
 }

@@ -27,6 +27,12 @@ fn a_growing_log_ends_the_script_within_one_gibibyte() {
 }
 
 #[test]
+fn a_survey_names_the_limit() {
+    let asked = TestDir::new().run(&["search", "--runs", "1", "--ask", &retries("wait 100s")], "");
+    assert!(asked.output.contains(&format!("“wait 100s”. In the first: {STOPPED}")), "{}", asked.output);
+}
+
+#[test]
 fn a_picture_does_not_continue_a_run_beyond_the_limit() {
     for options in [&["--to", "10s"][..], &["--to", "10s", "--still"]] {
         let drawn =

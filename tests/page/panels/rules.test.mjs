@@ -5,6 +5,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { violations } from "../harness/axe.mjs";
 import { advance, advanceUntil } from "../harness/frames.mjs";
+import { raftglass } from "../harness/native.mjs";
 import { openCluster, openPage } from "../harness/open.mjs";
 import { PAPER_LINES, choosePaperLines } from "../harness/rules.mjs";
 import { soon } from "../harness/soon.mjs";
@@ -259,14 +260,14 @@ test("1000 runs are asked whether votes are split, in a chart that can be read a
   assert.deepEqual([head, rows.length], ["seed,answer,time_us", 1000]);
   assert.equal(rows.filter((row) => /^\d+,yes,\d+$/.test(row)).length, wide);
   const chart = await saved(page, "Save the chart");
-  assert.match(chart.text, /^<svg [\s\S]*Is a vote split before the first leader is elected\?[\s\S]*<\/svg>\n$/);
+  assert.match(chart.text, /^<svg [\s\S]*Is a leader elected before a second election begins\?[\s\S]*<\/svg>\n$/);
   const field = page.getByRole("spinbutton", { name: "to", exact: true });
   await field.fill("160");
   await field.press("Tab");
   const button = questions(page).getByRole("button", { name: "Run 1000 clusters" });
   const { y } = await button.boundingBox();
   const narrow = await ask(page, "150 to 160 ms");
-  assert.ok(wide * 2 < narrow, `${wide} and ${narrow}`);
+  assert.ok((1000 - wide) * 2 < 1000 - narrow, `${wide} and ${narrow}`);
   assert.equal((await button.boundingBox()).y, y, "the button has moved under the pointer");
   // The answer before stands beside it.
   await questions(page).getByText(/^Before: .*150 to 300 ms.*Yes in/).waitFor();
@@ -282,6 +283,27 @@ test("1000 runs have the open run's network and timeouts, and the answer names t
   await questions(page).getByRole("combobox", { name: "Choose a question" }).selectOption({ label: "Is there still no leader after 1 second?" });
   assert.equal(await ask(page, "Election timeouts:"), 1000);
   await questions(page).getByText("Servers: 3. Latency: 5 to 15 ms. Loss: 100 %. Election timeouts: 400 to 550 ms.").waitFor();
+});
+
+test("runs that do not reach the question are counted apart, as in the CLI", async (t) => {
+  const { page } = await openCluster(t, OPEN);
+  const field = questions(page).getByRole("combobox", { name: "Question", exact: true });
+  const lines = "raftglass loss=300000; elect S1 within 200ms; crash S1; wait until leader within 300ms";
+  await field.fill(lines);
+  await field.press("Enter");
+  await questions(page).getByText(/^Not counted: /).waitFor({ timeout: 120_000 });
+  const printed = (await raftglass(["search", "--ask", lines])).split("\n");
+  assert.deepEqual(await page.locator("#rules-answer p").allInnerTexts(), printed.slice(0, 2));
+  assert.equal((await saved(page, "Save as CSV")).text, await raftglass(["search", "--csv", "--ask", lines]));
+  const bars = [...(await page.locator(".rules-chart svg").getAttribute("aria-label")).matchAll(/(\d+) yes, (\d+) no/g)];
+  const drawn = bars.reduce((sum, [, yes, no]) => sum + Number(yes) + Number(no), 0);
+  assert.match(printed[0], new RegExp(` of ${drawn} runs`));
+
+  await field.fill("crash leader; wait until leader");
+  await field.press("Enter");
+  await page.locator("#rules-answer").getByText("No run reached the question.").waitFor({ timeout: 120_000 });
+  assert.equal(await page.locator(".rules-chart").count(), 0);
+  assert.deepEqual(await page.locator(".rules-answers button").allInnerTexts(), ["Watch one that was not possible", "Save as CSV"]);
 });
 
 test("the timeout fields show the values that the runs use", async (t) => {

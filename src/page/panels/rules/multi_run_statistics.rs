@@ -8,7 +8,7 @@ use crate::page::common::message::panels::{ExportFormat, QuestionMsg, RulesMsg};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::memoized_component::{on_enter, on_event};
 use raftglass_script::script::{CompletionContext, Script, ScriptError, complete};
-use raftglass_script::search::{Answer, Goal, Question, Sample, SearchProgress, csv};
+use raftglass_script::search::{Answer, Excluded, Goal, Question, Sample, SearchProgress, csv};
 use raftglass_sim::{SetupError, Span, World};
 use raftglass_text::panels::{rules as text, scripts};
 use raftglass_text::{impossible, thousandths};
@@ -51,6 +51,14 @@ struct Survey {
     text: String,
     question: Rc<Question>,
     samples: Vec<Sample>,
+    /// The reasons why runs do not count. Empty until the survey has ended.
+    excluded: Vec<Excluded>,
+}
+
+impl Survey {
+    fn has_counted_runs(&self) -> bool {
+        self.samples.iter().any(|sample| sample.answer != Answer::Impossible)
+    }
 }
 
 thread_local! {
@@ -104,7 +112,7 @@ impl QuestionForm {
                     move |generation, _, report| on.emit(QuestionMsg::Report(generation, report).into());
                 workers.start(&Goal::Answers(question.clone()), Question::DEFAULT_RUNS, listener);
                 let (text, question) = (self.text.clone(), Rc::new(question));
-                self.running = Some(Survey { text, question, samples: Vec::new() });
+                self.running = Some(Survey { text, question, samples: Vec::new(), excluded: Vec::new() });
             }
             Ok(question) => self.error = question.setup.check().err().map(QuestionError::Setup),
             Err(errors) => self.error = errors.into_iter().next().map(QuestionError::Script),
@@ -113,7 +121,8 @@ impl QuestionForm {
 
     /// Ends the evaluation and keeps the answers collected so far as its result.
     pub fn stop(&mut self) {
-        if let Some(survey) = self.running.take().filter(|survey| !survey.samples.is_empty()) {
+        if let Some(mut survey) = self.running.take().filter(|survey| !survey.samples.is_empty()) {
+            survey.excluded = survey.question.excluded(&survey.samples);
             self.previous = self.last.replace(Rc::new(survey));
         }
     }
@@ -146,7 +155,7 @@ impl QuestionForm {
     }
 
     pub fn export_file(&self, format: ExportFormat) -> Option<File> {
-        let Survey { text, question, samples } = &**self.last.as_ref()?;
+        let Survey { text, question, samples, .. } = &**self.last.as_ref()?;
         let (extension, content, mime_type) = match format {
             ExportFormat::Csv => ("csv", csv(samples), "text/csv"),
             ExportFormat::Svg => ("svg", survey_histogram::export(text, question, samples), "image/svg+xml"),
@@ -180,16 +189,20 @@ impl QuestionForm {
                         if let Some(previous) = &self.previous {
                             <p class="hint">{ text::answered_before(&previous.text, &previous.question, &previous.samples) }</p>
                         }
-                        <figure class="rules-chart">
-                            { Html::from_html_unchecked(survey_histogram::svg(&last.samples).into()) }
-                            <figcaption class="hint">{ text::TIMES }</figcaption>
-                        </figure>
+                        if last.has_counted_runs() {
+                            <figure class="rules-chart">
+                                { Html::from_html_unchecked(survey_histogram::svg(&last.samples).into()) }
+                                <figcaption class="hint">{ text::TIMES }</figcaption>
+                            </figure>
+                        }
                         <div class="rules-search">
                             { for Answer::ALL.iter().map(|(answer, _)| watch_button(&last.samples, *answer, on)) }
                         </div>
                         <div class="rules-search">
                             { button(text::SAVE_CSV, QuestionMsg::Save(ExportFormat::Csv), on) }
-                            { button(text::SAVE_CHART, QuestionMsg::Save(ExportFormat::Svg), on) }
+                            if last.has_counted_runs() {
+                                { button(text::SAVE_CHART, QuestionMsg::Save(ExportFormat::Svg), on) }
+                            }
                         </div>
                     </div>
                 }
@@ -265,7 +278,14 @@ impl QuestionForm {
             (None, Some(running), _) => {
                 html! { <p>{ text::asked(running.samples.len(), Question::DEFAULT_RUNS) }</p> }
             }
-            (None, None, Some(last)) => html! { <p>{ text::answered(&last.samples) }</p> },
+            (None, None, Some(last)) => html! {
+                <>
+                    <p>{ text::answered(&last.samples) }</p>
+                    { for last.excluded.iter().map(|excluded| html! {
+                        <p class="hint">{ text::not_counted(excluded, last.samples.len()) }</p>
+                    }) }
+                </>
+            },
             (None, None, None) => Html::default(),
         }
     }

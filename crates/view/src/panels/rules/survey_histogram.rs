@@ -10,7 +10,7 @@ use std::fmt::Write as _;
 pub struct Bar {
     /// Start of the bar's time bucket, in milliseconds of virtual time.
     from: u64,
-    /// Numbers of runs with the answer yes, and with any other answer.
+    /// Numbers of runs with the answers yes and no.
     counts: (u64, u64),
     heights: (f64, f64),
     /// The x coordinate of the bar's left edge.
@@ -23,11 +23,13 @@ pub const BAR_WIDTH: f64 = 30.0;
 const MAX_BARS: u64 = 8;
 
 /// Returns the histogram's bars: groups the samples (one result per run) into time buckets of equal length,
-/// from the first answer to the last. The tallest bar fills the plot's height.
+/// from the first answer to the last. The tallest bar fills the plot's height. Impossible runs are left out.
 pub fn bars(samples: &[Sample]) -> Vec<Bar> {
+    let samples = samples.iter().filter(|sample| sample.answer != Answer::Impossible);
     let millis = |sample: &Sample| sample.at.0 / 1_000;
-    let first = samples.iter().map(millis).min().unwrap_or_default();
-    let last = samples.iter().map(millis).max().unwrap_or_default();
+    let Some((first, last)) = samples.clone().map(millis).min().zip(samples.clone().map(millis).max()) else {
+        return Vec::new();
+    };
     // The smallest of 1, 2, 5, 10, 20 … ms with which all samples fit.
     let steps = (0..19).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
     let step = steps.into_iter().find(|step| last / step - first / step < MAX_BARS).unwrap_or(u64::MAX);
@@ -96,13 +98,13 @@ pub fn export(text: &str, question: &Question, samples: &[Sample]) -> String {
     const MARGIN: f64 = 20.0;
     const LINE_HEIGHT: f64 = 20.0;
     const LINE_LENGTH: usize = 140;
-    let (title, answered) = (text::in_words(text), text::answered(samples));
+    let (title, summary) = (text::in_words(text), text::summary(question, samples));
     let lines = |class: &'static str, text: &str| {
         lines_of(text, LINE_LENGTH).into_iter().map(move |line| (class, line))
     };
     let above: Vec<_> = lines("title", title)
         .chain(lines("soft", &text::asked_of(question)))
-        .chain(lines("", &answered))
+        .chain(summary.iter().flat_map(|sentence| lines("", sentence)))
         .collect();
     let below: Vec<_> = lines("soft", &text::TIMES).collect();
     let top = MARGIN + LINE_HEIGHT * above.len() as f64;
@@ -140,7 +142,8 @@ mod tests {
     fn export_is_a_standalone_svg_file() {
         let text = "wait until leader; expect all key x \"<a&b>\"";
         let question = Question::parse(text, Setup::new(1, 5)).expect("a question");
-        let sample = |seed| Sample { seed, answer: Answer::Yes, at: Micros::from_millis(150 + seed) };
+        let sample =
+            |seed| Sample { seed, answer: Answer::Yes, at: Micros::from_millis(150 + seed), line: 0 };
         let samples: Vec<Sample> = (0..40).map(sample).collect();
         let file = export(text, &question, &samples);
         let document = roxmltree::Document::parse(&file).expect("it is XML");
@@ -153,12 +156,19 @@ mod tests {
 
     #[test]
     fn all_samples_fit_into_the_plot() {
-        let sample = |(at, answer)| Sample { seed: 1, answer, at: Micros::from_millis(at) };
-        let samples = [(158, Answer::Yes), (159, Answer::No), (330, Answer::Yes), (1000, Answer::Impossible)];
+        let sample = |(at, answer)| Sample { seed: 1, answer, at: Micros::from_millis(at), line: 0 };
+        let samples = [
+            (158, Answer::Yes),
+            (159, Answer::No),
+            (330, Answer::Yes),
+            (1000, Answer::No),
+            (9000, Answer::Impossible),
+        ];
         let bars = super::bars(&samples.map(sample));
         assert_eq!(bars.iter().map(|bar| bar.from).collect::<Vec<_>>(), [0, 200, 400, 600, 800, 1000]);
         assert_eq!((bars[0].counts, bars[1].counts, bars[5].counts), ((1, 1), (1, 0), (0, 1)));
         assert_eq!((bars[0].heights, bars[1].heights), ((40.0, 40.0), (40.0, 0.0)));
+        assert!(super::bars(&[sample((10, Answer::Impossible))]).is_empty());
         for longest in [0, 7, 8, 12_345, 1 << 43] {
             let bars = super::bars(&[(0, Answer::Yes), (longest, Answer::No)].map(sample));
             assert!(bars.iter().all(|bar| bar.x + BAR_WIDTH <= SIZE.0), "{longest}");
