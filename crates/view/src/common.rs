@@ -1,5 +1,6 @@
 //! View models that several features share.
 
+pub mod command_status;
 pub mod keys;
 pub mod paper_links;
 pub mod quorum;

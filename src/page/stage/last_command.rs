@@ -5,7 +5,7 @@ use raftglass_node::kv::ParseError;
 use raftglass_run::Refused;
 use raftglass_sim::{Origin, World};
 use raftglass_text::{self as text, CommandState};
-use raftglass_view::common::quorum::{journey_status, request_status};
+use raftglass_view::common::command_status::{journey_status, request_status};
 use raftglass_view::common::views;
 
 /// The last client command that the user entered, and its result.

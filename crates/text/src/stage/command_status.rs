@@ -7,8 +7,8 @@ use crate::panels::details::read_so_far;
 use raftglass_node::kv::{Answer, Argument, BadTag, ParseError};
 use raftglass_raft::{Index, ServerId};
 use raftglass_sim::{
-    ActionError, ClientRead, Journey, JourneyEnd, LegOutcome, Micros, ReadResult, Request, RequestOutcome,
-    WhyLost, WhyUnknown,
+    ActionError, ClientRead, Journey, JourneyEnd, Micros, ReadResult, Request, RequestOutcome, WhyLost,
+    WhyUnknown,
 };
 
 /// The status of a client's command, as the page displays it.
@@ -22,14 +22,24 @@ pub enum CommandState {
     Unknown,
 }
 
+/// The facts about a command's log entry that only an observer of all servers knows.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Observed {
+    /// The server that accepted the latest attempt has it at this index, and no attempt is committed yet.
+    InLog(ServerId, Index),
+    /// The latest attempt can never commit, because another entry is committed at this index.
+    Superseded(Index),
+    /// The answered command took effect at this index. The reply may be that to a later attempt, which was skipped (§8).
+    Executed(Index),
+    Nothing,
+}
+
 /// Returns the state of a client's request and a status message for it.
-pub fn request(request: &Request) -> (CommandState, String) {
-    let Request { command, server, entry, at, .. } = request;
+pub fn request(request: &Request, observed: Observed) -> (CommandState, String) {
+    let Request { command, server, at, .. } = request;
     match &request.outcome {
-        RequestOutcome::Pending => (CommandState::Waiting, in_log(command, *server, entry.index)),
-        RequestOutcome::Answered { answer, at: answered } => {
-            (CommandState::Done, committed(command, answer, entry.index, answered.since(*at)))
-        }
+        RequestOutcome::Pending => waiting(command, observed, t!("The client does not know this yet.")),
+        RequestOutcome::Answered { answer, at: end } => answered(command, answer, observed, end.since(*at)),
         RequestOutcome::Lost { why: WhyLost::Replaced { by }, .. } => (
             CommandState::Failed,
             t!(
@@ -58,40 +68,16 @@ pub fn request(request: &Request) -> (CommandState, String) {
 }
 
 /// Returns the state of a command whose client retries, and a status message for it.
-pub fn journey_status(Journey { tag, command, since, legs, end, .. }: &Journey) -> (CommandState, String) {
-    let client = tag.client;
-    match (end, legs.last()) {
-        (Some((_, JourneyEnd::GaveUp(why))), _) => {
+pub fn journey_status(
+    Journey { command, since, end, .. }: &Journey,
+    observed: Observed,
+) -> (CommandState, String) {
+    match end {
+        Some((_, JourneyEnd::GaveUp(why))) => {
             (CommandState::Unknown, format!("{command}: {}", gave_up(*why)))
         }
-        (Some((at, JourneyEnd::Answered(answer))), _) => {
-            let entry = legs.iter().rev().find_map(|leg| match leg.fate {
-                LegOutcome::Answered { entry } if leg.heard => Some(entry),
-                _ => None,
-            });
-            let time = at.since(*since);
-            (
-                CommandState::Done,
-                match entry {
-                    Some(entry) => committed(command, answer, entry.index, time),
-                    None => t!(
-                        "{command}: {answer} (after {time})",
-                        command,
-                        answer = reply(answer),
-                        time = milliseconds(time.0)
-                    ),
-                },
-            )
-        }
-        (None, leg) => (
-            CommandState::Waiting,
-            match leg.map(|leg| (leg.server, leg.fate)) {
-                Some((server, LegOutcome::Taken { entry })) => in_log(command, server, entry.index),
-                _ => {
-                    t!("{command}: {client} waits for a reply, and retries after a timeout.", command, client)
-                }
-            },
-        ),
+        Some((at, JourneyEnd::Answered(answer))) => answered(command, answer, observed, at.since(*since)),
+        None => waiting(command, observed, t!("The client may try again.")),
     }
 }
 
@@ -105,27 +91,37 @@ pub fn read_status(read: &ClientRead) -> (CommandState, String) {
     (state, read_so_far(read))
 }
 
-fn in_log(command: &str, server: ServerId, index: Index) -> String {
-    t!("{command}: in {server}'s log at index {index}, waiting for a majority.", command, server, index)
+/// Returns the status of a command without a reply. `outlook` follows the news that its attempt is lost.
+fn waiting(command: &str, observed: Observed, outlook: &str) -> (CommandState, String) {
+    let message = match observed {
+        Observed::InLog(server, index) => {
+            t!(
+                "{command}: in {server}'s log at index {index}, waiting for a majority.",
+                command,
+                server,
+                index
+            )
+        }
+        Observed::Superseded(index) => t!(
+            "{command}: this attempt is lost, because another entry is committed at index {index}. {outlook}",
+            command,
+            index,
+            outlook
+        ),
+        Observed::Executed(_) | Observed::Nothing => t!("{command}: the client waits for a reply.", command),
+    };
+    (CommandState::Waiting, message)
 }
 
-fn committed(command: &str, answer: &Answer, index: Index, time: Micros) -> String {
-    t!(
-        "{command}: {answer} (committed at index {index} after {time})",
-        command,
-        answer = reply(answer),
-        index,
-        time = milliseconds(time.0)
-    )
-}
-
-/// Returns the status of a pending request whose entry conflicts with the committed entry at `index`.
-pub fn superseded_request(command: &str, index: Index) -> String {
-    t!(
-        "{command}: can never commit, because another entry is committed at index {index}. The client does not know this yet.",
-        command,
-        index
-    )
+fn answered(command: &str, answer: &Answer, observed: Observed, time: Micros) -> (CommandState, String) {
+    let (answer, time) = (reply(answer), milliseconds(time.0));
+    let message = match observed {
+        Observed::Executed(index) => {
+            t!("{command}: {answer} (committed at index {index} after {time})", command, answer, index, time)
+        }
+        _ => t!("{command}: {answer} (after {time})", command, answer, time),
+    };
+    (CommandState::Done, message)
 }
 
 /// Formats a reply of the key-value store.

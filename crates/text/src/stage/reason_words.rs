@@ -141,6 +141,11 @@ pub fn tally(index: Index, missing: Option<usize>) -> String {
     }
 }
 
+/// Returns the title of a commit at an index at which some log has another entry.
+pub fn own_entry_committed(leader: ServerId, index: Index) -> String {
+    t!("{leader}'s entry {index} is committed", leader, index)
+}
+
 /// Returns the detail of a tally.
 pub fn copies(
     leader: ServerId,

@@ -3,8 +3,7 @@
 use super::views::LogView;
 use raftglass_raft::{EntryId, Index, ServerId, ServerSet};
 pub use raftglass_sim::facts::superseded_at;
-use raftglass_sim::{Journey, Origin, Request, RequestOutcome, World};
-use raftglass_text::{self as text, CommandState};
+use raftglass_text as text;
 
 /// The presence of a given log entry on one server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -104,51 +103,6 @@ impl Quorum {
     pub fn is_reached(&self) -> bool {
         self.holders(EntryPresence::OnDisk).len() >= self.majority
     }
-}
-
-/// Returns the state and status message of a client's request. A pending request whose entry can never be
-/// committed is described as such.
-#[must_use]
-pub fn request_status(world: &World, request: &Request) -> (CommandState, String) {
-    match request_superseded_at(world, request) {
-        Some(index) => (CommandState::Waiting, text::superseded_request(&request.command, index)),
-        None => text::request(request),
-    }
-}
-
-/// Like [`request_status`], for a command whose client retries.
-#[must_use]
-pub fn journey_status(world: &World, journey: &Journey) -> (CommandState, String) {
-    match journey_superseded_at(world, journey) {
-        Some(index) => (CommandState::Waiting, text::superseded_request(&journey.command, index)),
-        None => text::journey_status(journey),
-    }
-}
-
-/// Returns whether the request `origin` waits for an entry that can no longer be committed.
-pub(crate) fn is_superseded(world: &World, origin: Origin) -> bool {
-    match origin {
-        Origin::Proposal(id) => (world.requests().iter())
-            .any(|request| request.id == id && request_superseded_at(world, request).is_some()),
-        Origin::Client(tag) => world
-            .journeys()
-            .any(|journey| journey.tag == tag && journey_superseded_at(world, journey).is_some()),
-        Origin::Read(_) => false,
-    }
-}
-
-fn request_superseded_at(world: &World, request: &Request) -> Option<Index> {
-    if !matches!(request.outcome, RequestOutcome::Pending) {
-        return None;
-    }
-    superseded_at(world, request.entry)
-}
-
-fn journey_superseded_at(world: &World, journey: &Journey) -> Option<Index> {
-    if journey.end.is_some() {
-        return None;
-    }
-    superseded_at(world, journey.legs.last()?.fate.entry()?)
 }
 
 #[cfg(test)]

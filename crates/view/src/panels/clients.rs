@@ -4,7 +4,7 @@ mod command_path;
 
 pub use command_path::{CommandEntries, CommandEntry, CommandPath, Delivery, DeliveryReason, EntryOutcome};
 
-use crate::common::quorum::request_status;
+use crate::common::command_status::request_status;
 use raftglass_node::kv::{KvStore, RequestTag};
 use raftglass_raft::ServerId;
 use raftglass_sim::{ClientMessage, ClientMessageBody, Request, Server, World};

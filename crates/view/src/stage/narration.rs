@@ -428,6 +428,8 @@ mod disk_tests;
 #[cfg(test)]
 mod oracle;
 #[cfg(test)]
+mod outcome_tests;
+#[cfg(test)]
 pub(super) mod playing;
 #[cfg(test)]
 mod rest_tests;

@@ -56,8 +56,9 @@ pub enum Operands {
     Match { leader: ServerId, agreed: EntryId, deleted: Option<Deleted>, appended: Span },
     /// The entries that a follower's commitIndex covers, beyond the last one known to match the leader's log.
     Unmatched(Span),
-    /// The copies of an entry that a leader of the term `current` counts (§5.3, §5.4.2).
-    Tally { entry: EntryId, current: Term, counted: ServerSet, pending: Option<Pending> },
+    /// The copies of an entry that a leader of the term `current` counts (§5.3, §5.4.2). With `has_rival`, some log has
+    /// another entry at that index.
+    Tally { entry: EntryId, current: Term, counted: ServerSet, pending: Option<Pending>, has_rival: bool },
     /// A server's term before a message, and the term of that message (§5.1).
     Terms { own: Term, sender: ServerId, theirs: Term, was_leader: bool },
     /// State that a reply depends on, and that is not on disk (Figure 2).
@@ -141,7 +142,8 @@ impl Reason {
             }
             Decision::Commit { to: index, term, current, stored_on, .. }
             | Decision::WaitForOwnTerm { index, term, current, stored_on } => {
-                Operands::Tally { entry: EntryId { index, term }, current, counted: stored_on, pending: None }
+                let entry = EntryId { index, term };
+                Operands::Tally { entry, current, counted: stored_on, pending: None, has_rival: false }
             }
             Decision::AdoptTerm { from: own, to: theirs, shown_by: sender }
             | Decision::RefuseStaleTerm { mine: own, theirs, from: sender } => {

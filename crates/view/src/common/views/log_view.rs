@@ -134,9 +134,14 @@ const MAX_RETRY_DISTANCE: u64 = 128;
 
 /// Returns the first entry with the same client, serial number and command as the one at `index`, if that is a retry.
 pub(crate) fn first_attempt(log: &Log, index: Index) -> Option<Index> {
+    first_attempt_within(log, index, MAX_RETRY_DISTANCE)
+}
+
+/// Like [`first_attempt`], but searches `distance` entries.
+pub(crate) fn first_attempt_within(log: &Log, index: Index, distance: u64) -> Option<Index> {
     let payload @ Payload::Command(bytes) = &log.get(index)?.payload else { return None };
     str::from_utf8(bytes.split(|byte| *byte == b' ').next()?).ok()?.parse::<RequestTag>().ok()?;
-    let earlier = log.iter_from(Index(index.0.saturating_sub(MAX_RETRY_DISTANCE).max(1)));
+    let earlier = log.iter_from(Index(index.0.saturating_sub(distance).max(1)));
     earlier
         .take_while(|(other, _)| *other < index)
         .find(|(_, entry)| entry.payload == *payload)

@@ -1,6 +1,7 @@
 //! The view model of a log entry in the inspector.
 
-use crate::common::quorum::{EntryPresence, Quorum, request_status, superseded_at};
+use crate::common::command_status::request_status;
+use crate::common::quorum::{EntryPresence, Quorum, superseded_at};
 use crate::common::views::LogView;
 use raftglass_raft::{Index, ServerId};
 use raftglass_sim::{Milestone, World};

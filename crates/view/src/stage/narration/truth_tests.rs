@@ -3,6 +3,7 @@
 //! checks in `tests/reader/claims.rs`.
 
 use super::oracle::{self, id, parse, raft};
+use super::outcome_tests::Claims;
 use super::playing::{Playing, disk_edits, side, working_leader};
 use super::shown_values::ShownValues;
 use crate::stage::disk_notice::DiskNotice;
@@ -306,7 +307,7 @@ fn the_sentence_and_the_labels_are_true_in_every_frame() {
             (Playing::new(seed, 3 + (seed % 7) as u8), Generator::new(seed, b"bar", 0));
         let mut witness = Witness::new(&playing);
         let mut version = 0;
-        let mut values = ShownValues::default();
+        let (mut values, mut claims) = (ShownValues::default(), Claims::default());
         for frame in 0..7_200 {
             match (random.below(400) == 0).then(|| playing.random_action(&mut random, 3)).flatten() {
                 Some(action) => playing.act(action),
@@ -318,6 +319,7 @@ fn the_sentence_and_the_labels_are_true_in_every_frame() {
             assert!(witness.confirms(&sentence, world), "seed {seed}, frame {frame}: {sentence}");
             // The labels change only with the cluster.
             if std::mem::replace(&mut version, world.version()) != version {
+                claims.collect(&playing);
                 let labels = ServiceView::of(world, Parts::ALL);
                 assert!(
                     labels_hold(&labels, world, witness.committed.1),
@@ -325,6 +327,7 @@ fn the_sentence_and_the_labels_are_true_in_every_frame() {
                 );
             }
         }
+        claims.check(&playing.world);
         wordings.extend(playing.sentences.iter().map(|(sentence, _)| parse(sentence).0));
     }
     assert!(seeds::is_sample() || !seeds::are_fixed() || wordings.len() >= 30, "{wordings:#?}");

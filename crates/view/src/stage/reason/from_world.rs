@@ -81,6 +81,9 @@ fn decided(
     if let Operands::Terms { own, theirs, was_leader, .. } = &mut reason.operands {
         *was_leader = own < theirs && server.has_stepped_down_from(*own, notification.event);
     }
+    if let Operands::Tally { entry, has_rival, .. } = &mut reason.operands {
+        *has_rival = is_contested(*entry, world);
+    }
 
     let matches_picture = match reason.operands {
         Operands::LastEntries { candidate, mine, theirs } => {
@@ -172,7 +175,18 @@ fn running_tally(id: ServerId, entry: EntryId, world: &World) -> Option<Operands
     };
     let unreachable = world.members().iter().filter(is_unreachable).collect();
     let pending = (raft.commit_index() < entry.index).then_some(Pending { saving, replying, unreachable });
-    Some(Operands::Tally { entry, current: entry.term, counted, pending })
+    Some(Operands::Tally {
+        entry,
+        current: entry.term,
+        counted,
+        pending,
+        has_rival: is_contested(entry, world),
+    })
+}
+
+/// Returns whether some log has another entry at the index of `entry`.
+fn is_contested(entry: EntryId, world: &World) -> bool {
+    world.servers().any(|server| server.log().get(entry.index).is_some_and(|found| found.term != entry.term))
 }
 
 /// Returns the terms that the receiver of a message did not compare, because a rule is off.

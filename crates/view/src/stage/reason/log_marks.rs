@@ -10,6 +10,7 @@ use crate::stage::lines_between_servers::px;
 use crate::stage::outlines::{group, pair, rounded};
 use crate::stage::server_shape::CROSS;
 use raftglass_raft::{EntryId, Index, ServerId, ServerSet};
+use std::ops::Range;
 
 const FRAME: &str = "operand-frame";
 const DASHED_FRAME: &str = "operand-frame dashed";
@@ -53,8 +54,8 @@ impl Canvas<'_> {
                 let appended = (reason.check != Check::Violated).then_some(appended);
                 self.matched([leader, server], agreed.index, deleted, appended)
             }
-            Operands::Tally { entry, current, counted, pending } => {
-                self.column(reason.words(self.logs.iter().map(|log| log.id).collect()).tone, entry.index)?;
+            Operands::Tally { entry, current, counted, pending, .. } => {
+                self.column(reason.words(self.logs.iter().map(|log| log.id).collect()).tone, entry)?;
                 // The copies of an older entry are no success.
                 let tone = if entry.term == current { Tone::Yes } else { Tone::Plain };
                 let Pending { saving, replying, .. } = pending.unwrap_or_default();
@@ -138,14 +139,41 @@ impl Canvas<'_> {
         Some(())
     }
 
-    /// Draws a frame around a column and its index, with a stem to the reason's words.
-    fn column(&mut self, tone: Tone, index: Index) -> Option<()> {
-        let (x, bottom) = (self.grid.column(index)?, self.bottom() - 1.0);
-        let frame = rounded(Point { x: self.grid.window.column, y: bottom - 2.0 }, 6);
-        let stem = format!("M0 {}v{STEM}", px(bottom / 2.0 - 1.0));
-        let shapes = vec![tone.path("operand-line counted", frame), tone.path("operand-line stem", stem)];
-        self.shapes.push(group("", Point { x, y: bottom / 2.0 + 1.0 }, shapes));
+    /// Draws a frame around an entry's column and its index, with a stem to the reason's words. The frame leaves out
+    /// the rows that have another entry there.
+    fn column(&mut self, tone: Tone, entry: EntryId) -> Option<()> {
+        let (x, width) = (self.grid.column(entry.index)?, self.grid.window.column);
+        let mut parts = self.rows_around(entry).into_iter().peekable();
+        while let Some(rows) = parts.next() {
+            let top = if rows.start == 0 { 2.0 } else { self.top_of(rows.start) - 1.0 };
+            let height = self.top_of(rows.end) - 1.0 - top;
+            let mut shapes =
+                vec![tone.path("operand-line counted", rounded(Point { x: width, y: height }, 6))];
+            if parts.peek().is_none() {
+                // The stem passes any further rows in the gap, from above the frame's round corner.
+                let below = self.bottom() - self.top_of(rows.end);
+                let (start, rise) = if rows.end == self.logs.len() { (0.0, 0.0) } else { (width / 2.0, 6.0) };
+                let stem = format!("M{} {}v{}", px(start), px(height / 2.0 - rise), px(below + rise) + STEM);
+                shapes.push(tone.path("operand-line stem", stem));
+            }
+            self.shapes.push(group("", Point { x, y: top + height / 2.0 }, shapes));
+        }
         Some(())
+    }
+
+    /// Splits the rows at those that have another entry at the index of `entry`, and returns the parts with a copy.
+    fn rows_around(&self, entry: EntryId) -> Vec<Range<usize>> {
+        let has_other =
+            |view: &LogView| view.log.get(entry.index).is_some_and(|found| found.term != entry.term);
+        let (mut parts, mut start) = (Vec::new(), 0);
+        for part in self.logs.split(has_other) {
+            // A trace may not reveal any copy.
+            if part.len() == self.logs.len() || part.iter().any(|view| view.log.contains(entry)) {
+                parts.push(start..start + part.len());
+            }
+            start += part.len() + 1;
+        }
+        parts
     }
 
     /// Marks the servers' copies of an entry with a sign beside or above them, or else with a frame.
@@ -179,8 +207,12 @@ impl Canvas<'_> {
         self.logs.iter().position(|log| log.id == server)
     }
 
+    fn top_of(&self, row: usize) -> f64 {
+        self.grid.top + self.grid.row * row as f64
+    }
+
     fn bottom(&self) -> f64 {
-        self.grid.top + self.grid.row * self.logs.len() as f64
+        self.top_of(self.logs.len())
     }
 
     fn fade_all_but(&mut self, servers: [ServerId; 2]) {

@@ -137,7 +137,7 @@ fn check(
             );
             "unmatched"
         }
-        Operands::Tally { entry, current, counted, pending } => {
+        Operands::Tally { entry, current, counted, pending, .. } => {
             let is_decision = matches!(notification.what, NotificationKind::Decided { .. });
             assert_eq!(counted, copies(if is_decision { &event.after } else { now }, id, entry.index));
             assert!(after.log().contains(entry) && log_now(id).contains(entry) && current == after.term());

@@ -111,9 +111,12 @@ impl Reason {
                 (Tone::No, words::old_term(entry, current))
             }
             Operands::Tally { entry, .. } if is_skipped => (Tone::No, words::miscounted(server, entry.index)),
-            Operands::Tally { entry, counted, pending, .. } => {
+            Operands::Tally { entry, counted, pending, has_rival, .. } => {
                 let Pending { saving, replying, unreachable } = pending.unwrap_or_default();
-                let title = words::tally(entry.index, pending.map(|_| missing));
+                let title = match pending {
+                    None if has_rival => words::own_entry_committed(server, entry.index),
+                    _ => words::tally(entry.index, pending.map(|_| missing)),
+                };
                 let detail = words::copies(server, counted, saving, replying, unreachable);
                 (if pending.is_some() { Tone::Open } else { Tone::Yes }, [title, detail])
             }
