@@ -147,6 +147,19 @@ test("Back shows a moment again, keys lead through, and Escape ends it", async (
   await free(page, cluster);
 });
 
+test("after Back to the question, the leader runs until the reader answers again", async (t) => {
+  const { page, cluster } = await openCluster(t);
+  await until(page, /Is the value lost/);
+  await answer(page, "No");
+  await introduction(page).getByText("has crashed").waitFor();
+  await page.keyboard.press("ArrowLeft");
+  await introduction(page).getByText("crashes next").waitFor();
+  await advance(page, 8_000);
+  assert.ok((await cluster.view()).servers.every(({ role }) => role !== "stopped"));
+  await answer(page, "No");
+  await introduction(page).getByText("has crashed").waitFor();
+});
+
 test("each part appears with the sentence that names it, and the tally is at the entry", async (t) => {
   const { page } = await openCluster(t);
   const parts = {

@@ -294,10 +294,12 @@ impl OpenRun {
     /// that is due. Outside the introduction, returns `elapsed_ms` unchanged.
     pub(super) fn pace_introduction(&mut self, elapsed_ms: f64) -> f64 {
         let has_beat = self.beat_sentence().is_some();
+        let recorded = self.timeline.past_access().head(&self.session).record().actions();
+        let next_action = recorded.get(self.world().record().actions().len()).map(|next| next.at);
         let Some(Introduction { progress, reduced_motion, .. }) = &mut self.introduction else {
             return elapsed_ms;
         };
-        let pace = progress.pass(elapsed_ms, self.session.world(), *reduced_motion);
+        let pace = progress.pass(elapsed_ms, self.session.world(), next_action, *reduced_motion);
         // The beats have their own pace.
         if progress.moment() == Moment::Restarted {
             return if !has_beat && self.next_introduction_step(true) { 0.0 } else { elapsed_ms };

@@ -1,7 +1,7 @@
 use super::*;
 use crate::common::views::RoleView;
 use raftglass_raft::Term;
-use raftglass_sim::Setup;
+use raftglass_sim::{ReplayEnd, Setup};
 
 /// Length of a frame, in milliseconds.
 const FRAME_MS: f64 = 50.0;
@@ -33,7 +33,7 @@ impl Visit {
 
     fn frame(&mut self) {
         let Visit { world, introduction, .. } = self;
-        match introduction.pass(FRAME_MS, world, false) {
+        match introduction.pass(FRAME_MS, world, None, false) {
             Pace::Pass(speed) => {
                 let micros = self.left_over + FRAME_MS * f64::from(speed) / 1_000.0;
                 self.left_over = micros.fract();
@@ -141,6 +141,31 @@ fn write_and_read_wait_for_the_reader() {
 }
 
 #[test]
+fn after_back_the_recorded_action_waits_for_the_reader() {
+    for seed in 0..20 {
+        let mut visit = Visit::new(seed * 100);
+        for step in [WRITE, QUESTION, READ, READ + 1, READ + 2] {
+            visit.play_to(step, seed % 2 == 0);
+            let (mut world, mut introduction) =
+                (visit.world.clone(), FirstMinute::at(visit.introduction.moment(), false));
+            let actions = world.record().actions().len();
+            visit.wait(1 + seed * 5);
+            visit.play_to(step + 1, true);
+            let record = visit.world.record();
+            let next_action = record.actions().get(actions).expect("the step's action").at;
+            for _ in 0..2_000 {
+                let Pace::Pass(speed) = introduction.pass(100.0, &world, Some(next_action), false) else {
+                    panic!("seed {seed}: step {step} does not wait")
+                };
+                let until = ReplayEnd::Time(world.now().plus(Micros(u64::from(speed).div_ceil(10))));
+                record.advance_world(&mut world, until, u64::MAX).expect("it replays");
+            }
+            assert_eq!(world.record().actions().len(), actions, "seed {seed}, step {step}");
+        }
+    }
+}
+
+#[test]
 fn no_majority_is_reached_while_the_sentence_before_it_is_read() {
     for seed in 0..50 {
         let mut visit = Visit::new(seed * 100);
@@ -174,7 +199,7 @@ fn press_right_after_an_automatic_step_is_ignored() {
     let mut introduction =
         FirstMinute::at(Moment::Election(ServerId::new(1).expect("a server"), Term(1)), true);
     assert!(introduction.is_unseen());
-    introduction.pass(1_000.0, &world, false);
+    introduction.pass(1_000.0, &world, None, false);
     assert!(!introduction.is_unseen());
     assert!(!FirstMinute::at(introduction.moment(), false).is_unseen(), "the step was requested with Next");
 }
