@@ -1,6 +1,7 @@
 //! Tests that replay a trace on the simulated cluster.
 
 use super::lines::TraceBuilder;
+use super::oracle::{id, parse, raft};
 use raftglass_script::script::{Script, run};
 use raftglass_trace::Trace;
 use raftglass_view::traces::{Divergence, ReplayScript};
@@ -46,4 +47,37 @@ fn faulty_trace_diverges_at_its_fault() {
     let script =
         Script::parse(&format!("{script}expect S1 vote S3\nexpect S2 candidate\n")).expect("a script");
     run(&script).expect("the page's server keeps its vote");
+}
+
+#[test]
+fn the_note_on_a_vote_matches_the_replayed_cluster() {
+    let mut wordings = std::collections::BTreeSet::new();
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/fixtures/traces");
+    for file in std::fs::read_dir(folder).expect("the traces") {
+        let path = file.expect("a file").path();
+        if path.extension().is_none_or(|extension| extension != "jsonl") {
+            continue;
+        }
+        let Ok(trace) = Trace::read(&std::fs::read(&path).expect("a file")) else { continue };
+        for test in trace.tests.iter().filter(|test| ReplayScript::is_possible(test)) {
+            let replay =
+                raftglass_input::block_on(ReplayScript::new(&trace, test, &test.judge(), &mut async || ()));
+            let Some(ReplayScript { script, .. }) = replay else { continue };
+            let Some((_, note)) = script.split_once("> In this run, ") else { continue };
+            let (wording, numbers) = parse(note.split_once('.').expect("a sentence").0);
+            let world = run(&Script::parse(&script).expect("a script")).expect("a run");
+            let server = raft(&world, numbers[0]).expect("a running server");
+            let is_true = match &*wording {
+                "S# votes for S#" => server.voted_for() == Some(id(numbers[1])),
+                "S# does not vote for S#" => server.voted_for() != Some(id(numbers[1])),
+                _ if wording.contains("asks for votes") => {
+                    (server.term().0, server.voted_for()) == (numbers[2], Some(server.id()))
+                }
+                _ => continue,
+            };
+            assert!(is_true, "{}:\n{script}", path.display());
+            wordings.insert(wording);
+        }
+    }
+    assert!(wordings.len() >= 2, "{wordings:?}");
 }

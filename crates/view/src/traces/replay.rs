@@ -3,9 +3,9 @@
 
 use super::event_conversion::{Step, page_id, steps};
 use super::to_simulator_actions::{actions, has_noops};
-use raftglass_raft::{Raft, Role, ServerId, ServerSet};
+use raftglass_raft::{Decision, Raft, Role, ServerId, ServerSet};
 use raftglass_script::script::{Script, print_action};
-use raftglass_sim::{Action, Micros, Server, Setup, World};
+use raftglass_sim::{Action, Micros, NotificationKind, Server, Setup, World};
 use raftglass_text::traces as text;
 use raftglass_trace::{Condition, Event, Fault, Judgement, ServerState, Test, Trace};
 use std::collections::VecDeque;
@@ -90,8 +90,10 @@ impl ReplayScript {
         replay.actions.retain(|(_, action)| matches!(action, Action::Heal { .. }));
         replay.act_until(time.saturating_add(REPLY_TIME));
         let until = Micros(time.saturating_sub(replay.start_time).saturating_add(REPLY_TIME));
+        replay.world.advance_to(until);
         let note = text::fault(names, fault, text::Locator::Line).sentence;
-        let note = text::right_here(names, fault)
+        let note = replay
+            .describe_instead(names, fault)
             .map_or_else(|| text::wrong_here(&note), |right| text::right_and_wrong(&right, &note));
         replay.end_with_note(until, &note);
         Some(ReplayScript { script: replay.script, until, divergence: Divergence::Wrong })
@@ -270,6 +272,43 @@ impl<'a> Replay<'a> {
         let committed = self.world.committed_upto();
         (state.commit_index > committed)
             .then(|| text::differs_in_commit(server, state.commit_index, committed))
+    }
+
+    /// Describes what the simulated cluster has done in place of `fault`. Returns `None` if it has not come into the
+    /// same situation, or if there is no short description.
+    fn describe_instead(&self, names: &Trace, fault: &Fault) -> Option<String> {
+        let Fault::Answer { server, asked_by, vote, right, .. } = fault else {
+            return text::right_here(names, fault);
+        };
+        let (server, sender) = (page_id(self.members, *server)?, page_id(self.members, *asked_by)?);
+        let raft = |id| self.world.server(id)?.raft();
+        let has_agreed = if *vote {
+            // A correct candidate never starts a term that it already knows of, as that of the trace may have done.
+            let candidate = raft(sender)?;
+            if candidate.term() > right.term && candidate.voted_for() == Some(sender) {
+                return Some(text::starts_later_term(sender, candidate.term()));
+            }
+            raft(server)?.voted_for() == Some(sender)
+        } else {
+            self.has_accepted_entries(server, sender)?
+        };
+        if has_agreed == right.agreed { text::right_here(names, fault) } else { None }
+    }
+
+    /// Returns whether `server` has accepted the latest AppendEntries from `sender`, or `None` if it has had none lately.
+    fn has_accepted_entries(&self, server: ServerId, sender: ServerId) -> Option<bool> {
+        self.world.recent().iter().rev().find_map(|notification| match notification.what {
+            NotificationKind::Decided { server: decider, decision } if decider == server => match decision {
+                Decision::AcceptEntries { leader, .. } if leader == sender => Some(true),
+                Decision::RefuseEntries { leader: from, .. } | Decision::RefuseStaleTerm { from, .. }
+                    if from == sender =>
+                {
+                    Some(false)
+                }
+                _ => None,
+            },
+            _ => None,
+        })
     }
 
     fn write(&mut self, at: Micros, line: &str) {
