@@ -7,8 +7,8 @@ use super::narrated_events::{Story, StoryEvent};
 use super::question::{Answer, Answers, Prompt, Question};
 use super::question_name::{Level, Name};
 use super::scenario::{expect, random_server};
-use super::scene::Scene;
-use raftglass_raft::{EntryId, Index, ServerId};
+use super::scene::{Scene, ServerInScene};
+use raftglass_raft::{EntryId, Index, ServerId, ServerSet};
 use raftglass_script::script::{Comparison, Fact, Number};
 use raftglass_sim::Generator;
 
@@ -19,6 +19,8 @@ pub struct Applied {
     pub command: String,
     /// Servers that apply the command, each with the number of times that it does.
     pub by: Vec<(ServerId, usize)>,
+    /// Servers whose logs lack the command at the end.
+    pub lacking: ServerSet,
 }
 
 impl Applied {
@@ -32,7 +34,12 @@ impl Applied {
             (server, applied.filter(|(by, entry)| *by == server && has_command(*entry)).count())
         };
         let by = scenario.cluster.members().iter().map(count).filter(|(_, count)| *count > 0).collect();
-        Applied { command: command.to_owned(), by }
+        let has_copy = |server: &ServerInScene| {
+            scenario.proposed().iter().any(|(entry, text)| text == command && server.has(*entry))
+        };
+        let servers = scenario.scene().servers;
+        let lacking = servers.iter().filter(|server| !has_copy(server)).map(|server| server.id).collect();
+        Applied { command: command.to_owned(), by, lacking }
     }
 
     /// Returns whether a server applies the command more than once.

@@ -403,7 +403,12 @@ const APPLICATIONS: &[Claim] = &[
             .all(|id| run.applications(id) == 0 && leader.is_some_and(|leader| run.world.cut(leader, id)))
     }),
     ("Not applied by #: no message says yet that it is committed.", |run, v| {
-        v.servers(0).iter().all(|id| run.applications(id) == 0)
+        let entry = run.counted_entries()[0];
+        v.servers(0).iter().all(|id| run.applications(id) == 0 && run.end().server(id).has(entry))
+    }),
+    ("Not applied by #: the entry is missing there.", |run, v| {
+        let entry = run.counted_entries()[0];
+        v.servers(0).iter().all(|id| !run.end().server(id).has(entry))
     }),
 ];
 

@@ -444,7 +444,7 @@ fn explain_retry(applied: &Applied) -> Sentence {
     Sentence::new("§8", sentences([entries, apply_counts(applied)]))
 }
 
-fn explain_apply_count(applied @ Applied { command, by }: &Applied) -> Sentence {
+fn explain_apply_count(applied @ Applied { command, by, .. }: &Applied) -> Sentence {
     if by.is_empty() {
         let never = t!("Command {command} is never committed, so no server applies it.", command);
         return Sentence::new("§5.3", never);
@@ -458,7 +458,7 @@ fn explain_apply_count(applied @ Applied { command, by }: &Applied) -> Sentence 
 
 /// Explains why some servers do not apply a committed command. Returns `None` if all or none of them apply
 /// it.
-fn explain_not_applied(Applied { by, .. }: &Applied, question: &Question) -> Option<String> {
+fn explain_not_applied(Applied { by, lacking, .. }: &Applied, question: &Question) -> Option<String> {
     let all = ServerSet::up_to(cluster_size(question)?);
     let without: ServerSet =
         all.iter().filter(|server| by.iter().all(|(other, _)| other != server)).collect();
@@ -474,10 +474,21 @@ fn explain_not_applied(Applied { by, .. }: &Applied, question: &Question) -> Opt
     let is_cut_off = |side: &ServerSet| by.iter().all(|(server, _)| !side.contains(*server));
     let alone =
         split.into_iter().flatten().find(|side| !side.is_empty() && is_cut_off(side)).unwrap_or_default();
-    let servers = server_list(without);
-    Some(if without.iter().all(|server| alone.contains(server)) {
-        t!("Not applied by {servers}: cut off from the leader that committed it.", servers)
-    } else {
-        t!("Not applied by {servers}: no message says yet that it is committed.", servers)
-    })
+    if without.iter().all(|server| alone.contains(server)) {
+        let servers = server_list(without);
+        return Some(t!("Not applied by {servers}: cut off from the leader that committed it.", servers));
+    }
+    let unaware: ServerSet = without.iter().filter(|server| !lacking.contains(*server)).collect();
+    let mut reasons = Vec::new();
+    if !lacking.is_empty() {
+        reasons.push(t!(
+            "Not applied by {servers}: the entry is missing there.",
+            servers = server_list(*lacking)
+        ));
+    }
+    if !unaware.is_empty() {
+        let servers = server_list(unaware);
+        reasons.push(t!("Not applied by {servers}: no message says yet that it is committed.", servers));
+    }
+    Some(sentences(reasons))
 }
