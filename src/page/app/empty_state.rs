@@ -22,8 +22,11 @@ pub enum EmptyState {
     },
     /// The user has stopped the replay.
     Stopped,
-    /// Another tab has the run open.
-    OpenInOtherTab(RunInOtherTab),
+    /// Another tab has the run open. If this page `is_figure`, it may also be another figure in the same tab.
+    OpenInOtherTab {
+        run: RunInOtherTab,
+        is_figure: bool,
+    },
     Unreadable(UnreadableRun),
     /// The run cannot be read, and the web server has another version of the page, which may have saved it.
     Outdated,
@@ -66,7 +69,7 @@ impl EmptyState {
                 .map(|lessons| (lessons.script_errors)(problems, request, on))
                 .unwrap_or_default(),
             EmptyState::Stopped
-            | EmptyState::OpenInOtherTab(_)
+            | EmptyState::OpenInOtherTab { .. }
             | EmptyState::Unreadable(_)
             | EmptyState::Outdated
             | EmptyState::InvalidSetup(_) => view_error(self, request, offers_course, on),
@@ -97,7 +100,10 @@ impl EmptyState {
 fn error_text(empty_state: &EmptyState) -> Option<(Label, String)> {
     match empty_state {
         EmptyState::Stopped => Some((text::REPLAY_STOPPED_TITLE, text::REPLAY_STOPPED.to_string())),
-        EmptyState::OpenInOtherTab(_) => Some((text::ELSEWHERE_TITLE, text::ELSEWHERE.to_string())),
+        EmptyState::OpenInOtherTab { is_figure: true, .. } => {
+            Some((text::FIGURE_ELSEWHERE_TITLE, text::FIGURE_ELSEWHERE.to_string()))
+        }
+        EmptyState::OpenInOtherTab { .. } => Some((text::ELSEWHERE_TITLE, text::ELSEWHERE.to_string())),
         EmptyState::Unreadable(run) => {
             let is_too_long = matches!(run.why(), Unreadable::TooLong { .. });
             Some((
@@ -120,7 +126,7 @@ fn view_error(
 ) -> Html {
     let Some((title, explanation)) = error_text(empty_state) else { return Html::default() };
     let (advice, buttons) = match empty_state {
-        EmptyState::OpenInOtherTab(elsewhere) => {
+        EmptyState::OpenInOtherTab { run: elsewhere, .. } => {
             let open = |access| request.with_source(RunSource::OtherTab(elsewhere.clone(), access));
             let course = if offers_course { course_button(open(Access::View), on) } else { Html::default() };
             let copy = button(

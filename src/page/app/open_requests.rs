@@ -225,7 +225,9 @@ impl App {
     fn on_opened(&mut self, opened: Opened) {
         match opened {
             Opened::Ready(session) => self.set_run(*session),
-            Opened::Elsewhere(elsewhere) => self.empty_state = EmptyState::OpenInOtherTab(elsewhere),
+            Opened::Elsewhere(run) => {
+                self.empty_state = EmptyState::OpenInOtherTab { run, is_figure: self.options.embed }
+            }
             Opened::Unreadable(run) => self.empty_state = EmptyState::Unreadable(run),
             Opened::Impossible(error) => self.empty_state = EmptyState::InvalidSetup(error),
             // The request was cancelled, so there is nothing to report.
@@ -299,7 +301,7 @@ impl App {
 
     /// Polls the lock of a run that another tab has open, and sends the result as `AppMsg::LockPolled`.
     pub(super) fn wait_for_other_tab(&self, ctx: &Context<App>) {
-        if let (EmptyState::OpenInOtherTab(elsewhere), Some(PendingRequest { ticket, .. })) =
+        if let (EmptyState::OpenInOtherTab { run: elsewhere, .. }, Some(PendingRequest { ticket, .. })) =
             (&self.empty_state, &self.pending)
         {
             let (elsewhere, ticket) = (elsewhere.clone(), ticket.clone());
@@ -310,7 +312,9 @@ impl App {
     /// Opens the run if the other tab has released it, and otherwise polls again.
     pub(super) fn on_lock_polled(&mut self, ctx: &Context<App>, released: bool) {
         match (&self.empty_state, &self.pending) {
-            (EmptyState::OpenInOtherTab(elsewhere), Some(PendingRequest { request, .. })) if released => {
+            (EmptyState::OpenInOtherTab { run: elsewhere, .. }, Some(PendingRequest { request, .. }))
+                if released =>
+            {
                 let request = request.with_source(RunSource::OtherTab(elsewhere.clone(), Access::Original));
                 self.submit_request(ctx, request);
             }

@@ -320,3 +320,10 @@ test("what is said of how a run was opened goes with it", async (t) => {
   await new Cluster(page).until(({ servers }) => servers.length === 3, "the new run");
   assert.equal(await notice.count(), 0);
 });
+
+test("a second figure with the same id does not blame another tab", async (t) => {
+  const figure = (place) => `<div id="${place}"><raft-glass id="same" persist="named" loading="eager"></raft-glass></div>`;
+  const { page } = await openHost(t, { body: figure("one") + figure("two") });
+  const texts = () => Promise.all(page.frames().map((frame) => frame.locator("main.waiting").allInnerTexts()));
+  await soon(async () => (await texts()).flat().some((text) => text.includes("the other figure with the same id")), true);
+});

@@ -177,5 +177,5 @@ test("viewing another tab's run has one notice", async (t) => {
   const second = await openTab(context, url);
   await second.getByRole("button", { name: "View without saving" }).click();
   await hasEntry(new Cluster(second), index);
-  assert.deepEqual(await second.locator(".notices .notice > span").allInnerTexts(), ["This shows the run of the other tab up to now. It is not saved here."]);
+  assert.deepEqual(await second.locator(".notices .notice > span").allInnerTexts(), ["This shows the run up to now. It is open elsewhere, and not saved here."]);
 });
