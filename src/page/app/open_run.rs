@@ -262,6 +262,8 @@ impl OpenRun {
     fn reset_after_jump(&mut self) {
         let is_other_branch = self.timeline.take_branch_jump();
         if is_other_branch {
+            // Another command may have the same number in this branch.
+            self.last_command = LastCommand::Nothing;
             self.painter.iter_mut().for_each(Painter::clear_messages);
             let world = self.session.world();
             if let Selection::Message(id) = self.selection

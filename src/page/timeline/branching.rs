@@ -121,6 +121,10 @@ impl Timeline {
             .and_then(|number| run.session.world().record().actions().get(number));
         let action = undone.map(|undone| text::action_name(&undone.action));
         let (Some(switch), Some(action)) = (travel.undo(run.session), action) else { return };
+        // A branch that has played on is kept, so each further undo would leave another one.
+        if run.task.is_none() {
+            run.playback.playing = false;
+        }
         let parent = self.branches_changed(run, Some(switch));
         let Some(travel) = self.access.travel() else { return };
         let parent =

@@ -75,6 +75,8 @@ impl Timeline {
             travel.rename(branch, name.trim());
         }
         self.edit_dialog(|dialog| dialog.renaming = None);
+        // The comparison's sentences name the branches.
+        self.compare_after(self.comparison.offset);
     }
 
     pub(super) fn edit_dialog(&mut self, change: impl FnOnce(&mut BranchesDialog)) {

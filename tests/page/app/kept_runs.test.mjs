@@ -40,7 +40,7 @@ test("a run is kept and listed after every action was undone", async (t) => {
   const { page, cluster } = await openCluster(t, OWN);
   await cluster.act("S1", "Crash S1");
   await page.keyboard.press("Control+z");
-  await notice(page, "Undone: crash S1").waitFor();
+  await notice(page, "Undone: Crash S1").waitFor();
   await leaveAndReopen(page);
   assert.deepEqual(await branches(page), ["branch 1", "branch 2 < branch 1 *"]);
 });

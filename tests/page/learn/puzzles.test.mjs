@@ -82,7 +82,7 @@ test("an action in the past brings no notice about branches", async (t) => {
   await advanceUntil(student.card.getByText("2 actions so far"));
   assert.doesNotMatch(await page.locator("body").innerText(), /[Bb]ranch \d starts|old timeline/);
   await page.keyboard.press("Control+z");
-  await advanceUntil(page.getByText("Undone: disconnect S3.", { exact: true }));
+  await advanceUntil(page.getByText("Undone: Disconnect S3.", { exact: true }));
 });
 
 test("a dead end is named, has no tick, and leads back to where the puzzle can be won", async (t) => {

@@ -152,6 +152,28 @@ test("undoing a violation removes its banner and highlights", async (t) => {
   await soon(() => page.locator(".run-stopped, .accused").count(), 0);
 });
 
+test("the status does not show another branch's command with the same number", async (t) => {
+  const { cluster } = await open(t);
+  await twoBranches(cluster, ["set x 1", "wait 500ms"], ["set x 2"]);
+  await cluster.answered(/^set x 2: /);
+  await switchTo(cluster, "branch 1");
+  await rendered(cluster.frame);
+  assert.doesNotMatch(await cluster.answer(), /set x/);
+});
+
+test("undoing several actions of a playing run leaves one more branch", async (t) => {
+  const { page, cluster } = await open(t);
+  await enter(cluster, "set x 1", "wait 100ms", "set x 2", "wait 100ms", "set x 3");
+  await cluster.play();
+  await page.getByRole("textbox", { name: "Command" }).blur();
+  for (const value of [3, 2, 1]) {
+    await page.keyboard.press("Control+z");
+    await page.getByRole("alert").filter({ hasText: `Undone: Send “set x ${value}”` }).waitFor();
+    await advance(page, 100);
+  }
+  assert.match(await page.locator(".tl-branches").getAttribute("aria-label"), /^Branches: 2 in total/);
+});
+
 test("a crash in the previous branch is not announced", async (t) => {
   const { page, cluster } = await open(t);
   const announcement = () => page.getByRole("log").textContent();

@@ -133,6 +133,17 @@ test("the comparison shows the branches that its menus name, at the chosen time"
   await shows("branch 2", "branch 3");
 });
 
+test("the comparison uses a branch's new name", async (t) => {
+  const { page, dialog, press } = await openAfter(t, "elect S1\nwait 4s");
+  await branchOff(page, 0.5, 2);
+  await openPlaces(page);
+  await dialog.getByText("Then in branch 1:").waitFor();
+  await press("Rename branch 1");
+  await dialog.locator("input:focus").fill("calm");
+  await press("Save");
+  await dialog.getByText("Then in calm:").waitFor();
+});
+
 test("Side by side shows the commands of entries that have the same index and term", async (t) => {
   const { page, cluster, dialog, press } = await openAfter(t, 'elect S1\nwait 400ms\npropose S1 "set x 2"\nwait 600ms');
   const { x, y, width } = await page.getByRole("slider", { name: "Position in the run" }).boundingBox();

@@ -131,7 +131,7 @@ test("something done in the past begins a branch, and both are kept and compared
   assert.deepEqual(await violations(page), []);
   const beside = dialog.getByRole("region", { name: "Side by side" });
   await beside.getByText("S2 runs on the left and is stopped on the right.").waitFor();
-  assert.match(await beside.innerText(), /Identical up to .*Then in branch 1: propose S\d "set x [56]", at [\d.]+ s\. Then in branch 2: crash S2\./);
+  assert.match(await beside.innerText(), /Identical up to .*Then in branch 1: Send “set x [56]” to S\d, at [\d.]+ s\. Then in branch 2: Crash S2\./);
   assert.equal(await beside.locator("tr.tl-differs").count(), 1);
   await dialog.getByRole("button", { name: "Open branch 1" }).click();
   assert.equal((await moved(cluster, forked)).digest, head.digest);
@@ -197,7 +197,7 @@ test("what was done is taken back and done again", async (t) => {
   await page.keyboard.press("Control+z");
   const undone = await cluster.until((view) => cluster.server(view, "S3").role !== "stopped", "S3 to run again");
   assert.equal(undone.digest, head.digest);
-  await page.getByRole("alert").filter({ hasText: "Undone: crash S3" }).waitFor();
+  await page.getByRole("alert").filter({ hasText: "Undone: Crash S3" }).waitFor();
   await page.keyboard.press("Control+Shift+z");
   assert.equal((await moved(cluster, undone)).digest, crashed.digest);
   // In a field it is the field's.

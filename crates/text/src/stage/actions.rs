@@ -153,6 +153,28 @@ pub const READ: ActionText = ActionText::new(
 )
 .with_name(label!("Read from {server}"));
 
+/// Describes an action in the words of its button, or else as a sentence.
+pub fn in_words(action: &Action) -> String {
+    match *action {
+        Action::Propose { server, ref command } => t!("Send “{command}” to {server}", command, server),
+        Action::Ask { ref command, .. } | Action::AskAny { ref command, .. } => {
+            t!("Send “{command}”", command)
+        }
+        Action::AskRead { ref key, .. } => t!("Read “{key}”", key),
+        Action::ReloadAll => t!("Reboot all servers").to_owned(),
+        Action::Timeout { server } => TIME_OUT.name(server),
+        Action::Crash { server } => CRASH.name(server),
+        Action::Restart { server } => RESTART.name(server),
+        Action::Reload { server } => RELOAD.name(server),
+        Action::Disconnect { server } => DISCONNECT.name(server),
+        Action::Connect { server } => CONNECT.name(server),
+        Action::Wipe { server } => WIPE.name(server),
+        Action::Lie { server } => LIE.name(server),
+        Action::Read { server, .. } => READ.name(server),
+        _ => done(action),
+    }
+}
+
 /// Describes an action that was performed on the network, a disk or a timer, as a sentence for the event
 /// list.
 pub fn done(action: &Action) -> String {

@@ -3,11 +3,11 @@
 
 use crate::Label;
 use crate::common::units::{seconds, truncated};
-use raftglass_script::script::print_action;
+use crate::stage::actions::in_words;
 use raftglass_sim::{Action, Micros};
 
 /// Maximum number of characters of an action in a notice or a tooltip.
-const MAX_ACTION_CHARS: usize = 60;
+const MAX_ACTION_CHARS: usize = 80;
 
 pub const UNDO_IT: Label = label!("Undo it");
 pub const REDO_IT: Label = label!("Redo it");
@@ -61,11 +61,11 @@ pub fn branch_opened(branch: &str, at: Micros) -> String {
     t!("Switched to {branch} at {at}.", branch, at = seconds(at.0))
 }
 
-/// Returns the name of an action in a notice or a tooltip: its line in a script, without long data.
+/// Returns the name of an action in a notice or a tooltip: its description, without long data or a full stop.
 pub fn action_name(action: &Action) -> String {
     match action {
         Action::SetCell { server, .. } => t!("the edit of {server}’s disk", server),
-        _ => truncated(&print_action(action), MAX_ACTION_CHARS),
+        _ => truncated(in_words(action).trim_end_matches(['.', '。']), MAX_ACTION_CHARS),
     }
 }
 
@@ -106,7 +106,11 @@ mod tests {
             action_name(&Action::Propose { server, command: data }).chars().count(),
             MAX_ACTION_CHARS + 1
         );
-        assert_eq!(action_name(&Action::Crash { server }), "crash S2");
+        assert_eq!(action_name(&Action::Crash { server }), "Crash S2");
+        let client = raftglass_node::kv::ClientId(2);
+        let sent = Action::AskAny { client, command: "set x 77".into() };
+        assert_eq!(undone(&action_name(&sent), None), "Undone: Send “set x 77”.");
+        assert_eq!(undone(&action_name(&Action::HealAll), None), "Undone: The network is healed.");
     }
 
     #[test]
