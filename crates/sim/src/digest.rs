@@ -136,11 +136,6 @@ impl DigestInput {
         }
     }
 
-    /// Returns the number of buffered bytes.
-    pub(super) fn len(&self) -> usize {
-        self.0.len()
-    }
-
     pub(super) fn digest(&self, seed: u64) -> Digest {
         Digest(xxh64(&self.0, seed))
     }

@@ -25,7 +25,7 @@ use raftglass_view::learn::resumption::rules_run_start;
 use raftglass_view::learn::script_start::ScriptStart;
 use raftglass_view::stage::geometry::Ring;
 use std::rc::Rc;
-use yew::{Callback, Html, html};
+use yew::{Callback, Html, classes, html};
 
 pub struct PanelTools {
     lessons: LessonTools,
@@ -111,7 +111,8 @@ impl Tools for PanelTools {
         match slot {
             Slot::Panel(panel) => match self.panels.get(panel, &self.lessons.stage.network) {
                 Some(state) => {
-                    html! { <div key={panel as u64} class={state.class()} tabindex="0">{ state.view(on) }</div> }
+                    let class = classes!("tool", state.class());
+                    html! { <div key={panel as u64} {class} tabindex="0">{ state.view(on) }</div> }
                 }
                 None => Html::default(),
             },

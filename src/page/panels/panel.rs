@@ -23,9 +23,9 @@ pub trait PanelState {
     /// Updates the state after the run may have changed. A hidden panel should do nothing.
     fn refresh(&mut self, _: &mut PanelContext, _visible: bool) {}
     fn view(&self, on: &Callback<Msg>) -> Html;
-    /// Returns the CSS class of the panel's container.
-    fn class(&self) -> &'static str {
-        "tool"
+    /// Returns a further CSS class for the panel's container, whose class `tool` makes it fill the dock and scroll.
+    fn class(&self) -> Option<&'static str> {
+        None
     }
     /// Updates the DOM directly in an animation frame, without a yew render.
     fn paint(&mut self, _: &mut PanelContext) {}

@@ -13,7 +13,7 @@ use crate::page::common::tool_response::Response;
 use crate::page::timeline::Timeline;
 use commands::PageCommand;
 use line_runner::{LineRunner, LineState};
-use raftglass_script::script::{CompletionContext, Line, Script};
+use raftglass_script::script::{CompletionContext, Line, Script, Step, Wait};
 use raftglass_text::panels::scripts;
 use raftglass_text::search::palette as text;
 use raftglass_view::search::palette::CommandName;
@@ -98,6 +98,10 @@ impl PaletteTool {
         self.stop_line(run);
         let actions = |run: &RunState| run.session.world().record().actions().len();
         let before = actions(run);
+        let is_condition = matches!(
+            script.lines.first(),
+            Some(Line::Step { step: Step::Expect(_) | Step::Wait(Wait::Until { .. }), .. })
+        );
         let mut runner = LineRunner::new(script, run);
         match runner.start(run, timeline) {
             LineState::Failed(failure) if self.completion_context.is_none() => {
@@ -105,7 +109,9 @@ impl PaletteTool {
             }
             LineState::Failed(failure) => self.set_result(scripts::failure(&failure), true),
             // A line that only checks a condition keeps the palette open to show the result.
-            LineState::Done if actions(run) == before => self.set_result(text::LINE_HOLDS.to_string(), false),
+            LineState::Done if is_condition && actions(run) == before => {
+                self.set_result(text::LINE_HOLDS.to_string(), false);
+            }
             LineState::Done => run.on.emit(Msg::Dialog(None)),
             LineState::Running => {
                 run.playback.playing = true;

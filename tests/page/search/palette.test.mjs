@@ -53,6 +53,10 @@ test("lines and commands are found, completed and done by keys alone", async (t)
   await closed();
   assert.notEqual(cluster.server(await cluster.view(), "S1").role, "stopped");
 
+  // A mark changes nothing, but it asks no question either.
+  await run("mark here");
+  await closed();
+
   // What is not possible is said where it was asked for, and the line stays.
   await run("crash S2");
   await page.waitForFunction(() => document.querySelector("#pal-said.failed"));

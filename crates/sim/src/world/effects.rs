@@ -11,6 +11,7 @@ use crate::random::Generator;
 use crate::server::{Armed, Running, State, StopReason};
 use raftglass_node::kv::KvStore;
 use raftglass_node::node::{Effects, execute_output};
+use raftglass_node::wire;
 use raftglass_raft::{
     Apply, EntryId, Gated, Message, Output, Passage, Raft, ReadOutcome, Role, ServerId, Timer, TimerChange,
     Write,
@@ -225,16 +226,18 @@ impl World {
             message: message.clone(),
             sent: self.now,
             arrives: delivery.arrives,
-            bytes: 0,
+            bytes: u32::try_from(wire::encoded_len(message)).unwrap_or(u32::MAX),
             doomed: delivery.loss,
             copy,
             held: None,
             key: EventKey::NONE,
         };
-        let input = self.digest_state.input().tag(DigestTag::Sent as u8).number(id.0).time(flight.ends());
-        let before = input.len();
-        let bytes = input.message(message).len() - before;
-        flight.bytes = u32::try_from(bytes).unwrap_or(u32::MAX);
+        self.digest_state
+            .input()
+            .tag(DigestTag::Sent as u8)
+            .number(id.0)
+            .time(flight.ends())
+            .message(message);
         flight.key = self.queue.schedule(flight.ends(), Event::Message(id));
         self.notifications.add(NotificationKind::Sent(flight.trip()));
         self.network.insert(flight);

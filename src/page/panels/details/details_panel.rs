@@ -26,8 +26,8 @@ impl PanelState for DetailsPanel {
         }
     }
 
-    fn class(&self) -> &'static str {
-        "details"
+    fn class(&self) -> Option<&'static str> {
+        Some("details")
     }
 
     fn view(&self, on: &Callback<Msg>) -> Html {
