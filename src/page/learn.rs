@@ -27,6 +27,7 @@ pub mod script_loading;
 mod step_scrolling;
 pub mod task_card;
 pub mod task_resumption;
+pub mod time_view;
 pub mod url_script;
 
 pub use practice::question_generation::next_trace_question;

@@ -22,8 +22,7 @@ use raftglass_text::{chinese, set_language, write_raft};
 use raftglass_view::common::paper_links::references;
 use raftglass_view::learn::course::{CHAPTERS, FINAL_STEPS, Step};
 use raftglass_view::learn::scene::Scene;
-use raftglass_view::share::picture::{Clip, picture, still_of_scene};
-use raftglass_view::stage::board::Plan;
+use raftglass_view::share::picture::{Clip, ScriptView, picture, still_of_scene};
 use serde_json::{Value, json};
 use std::error::Error;
 #[cfg(not(target_arch = "wasm32"))]
@@ -99,7 +98,8 @@ fn export(folder: &Path) -> Fallible<()> {
 fn article_stills() -> Fallible<Value> {
     let disk = run(&read_script(&format!("{ARTICLE}disk.raft"))?)?;
     let scene = Scene::after(&[], 0);
-    let mut stills = json!({ "disk.raft": [{ "text": "", "svg": still_of_scene(&disk, &scene, None).svg }] });
+    let mut stills =
+        json!({ "disk.raft": [{ "text": "", "svg": still_of_scene(&disk, &scene, &ScriptView::Ring).svg }] });
     for (page, catalogue) in [("zh.html", Some(chinese::catalogue())), ("index.html", None)] {
         set_language(catalogue);
         let html = fs::read_to_string(format!("{ARTICLE}{page}"))?;
@@ -127,7 +127,7 @@ fn figure_stills(figure: &Challenge) -> Fallible<Vec<Value>> {
             let goal = stills.len().checked_sub(1);
             let text = goal.map_or(&figure.task, |goal| &figure.goals[goal].text);
             let scene = Scene::of_challenge(figure, goal.unwrap_or(0));
-            stills.push(json!({ "text": text, "svg": still_of_scene(&world, &scene, Plan::of(&figure.script.lines)).svg }));
+            stills.push(json!({ "text": text, "svg": still_of_scene(&world, &scene, &ScriptView::of(&figure.script.lines)).svg }));
         }
     }
     Ok(stills)

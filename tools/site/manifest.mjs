@@ -14,7 +14,7 @@ const ROLES = Object.entries({
   first: /^(index\.html|recover\.js|(boot|icon|page|raftglass|translated|visit)-)/, // Fetched before the first picture.
   editor: /^write\/(editor|worker|quickjs)-/, // The large files of *Write Raft*.
   write: /^(split_write-|write\/)/,
-  later: /^(split_|chunk_|(backup|dialogs|later|lessons|search|trace)-)/,
+  later: /^(split_|chunk_|(backup|dialogs|later|lessons|search|time|trace)-)/,
   lesson: /\.raft$/,
   data: /^(questions|traces)\//,
   packer: /^single_file\//,

@@ -5,6 +5,7 @@
 //! | main program | the open run with its history and safety checks; the views that show an election | at once |
 //! | `stage` | narration, timeline, cards, menus, partitions, presenter mode | after the first paint |
 //! | `lessons` | scripts, the course, the host page's interface | with a script, a task, *Learn* or course progress, and in an iframe |
+//! | `time` | the time view; it shares the renderer with `panels` and `trace` | with a script that has `show diagram` |
 //! | `dialogs` | the views of *Learn* and of the branches | when one of them is opened, and with `panels` |
 //! | `panels` | panels, other dialogs, exam questions, links and files | when one is opened, or its button is pointed at |
 //! | `trace` | the parser and viewer for traces of other Rafts | with the first trace |
@@ -192,7 +193,7 @@ async fn fetch(level: Level) -> Option<Loaded> {
     let sheets: &[&str] = match level {
         Level::Nothing | Level::Stage => &["later.css"],
         Level::Lessons | Level::Course => &["later.css", "lessons.css"],
-        Level::Panels => &["later.css", "lessons.css", "dialogs.css"],
+        Level::Panels => &["later.css", "lessons.css", "time.css", "dialogs.css"],
     };
     style_sheet::fetch(sheets).await?;
     let stage = Some(fetch_stage().await.ok()?);

@@ -7,7 +7,7 @@ use super::tools::{self, RunEvent, Slot, Status, Tools, downcast};
 use crate::page::common::browser::{self, task_runs::Browser};
 use crate::page::common::dom::url;
 use crate::page::common::message::{Dialog, LessonsMsg, Msg, Selection, StageMsg, ToolMsg};
-use crate::page::common::message::{exits, learn::TaskMsg};
+use crate::page::common::message::{exits, learn::TaskMsg, learn::TimeViewLoaded};
 use crate::page::common::tool_response::Response;
 use crate::page::common::widgets::memoized_component::part;
 use crate::page::embedding::host::{Host, Hosted};
@@ -16,6 +16,7 @@ use crate::page::learn::learn_dialog::LearnDialog;
 use crate::page::learn::platform::with_task_run;
 use crate::page::learn::playable::{self, FigureBar, InertPicture};
 use crate::page::learn::task_card::CardState;
+use crate::page::learn::time_view::TimeView;
 use crate::page::learn::{card_keys, reload_position};
 use crate::page::panels::panel::PanelContext;
 use crate::page::stage::ring::Overlay;
@@ -37,6 +38,7 @@ pub struct LessonTools {
     pub learning: Learning,
     pub learn_dialog: LearnDialog,
     pub board: BoardState,
+    time_view: TimeView,
     pub card: CardState,
     picture: InertPicture,
     host: Host,
@@ -54,6 +56,7 @@ pub fn extend(
         stage: downcast(stage)?,
         learning: with_task_run(run, timeline, |run| Learning::new(run, source_script, script_start)),
         board: BoardState::default(),
+        time_view: TimeView::default(),
         card: CardState::default(),
         picture: InertPicture::default(),
         learn_dialog: LearnDialog::default(),
@@ -109,6 +112,7 @@ impl Tools for LessonTools {
             }
             RunEvent::Paint => {
                 self.board.after_render();
+                self.time_view.paint(run.session.now());
                 self.host.watch_height(&self.learning);
                 self.picture.set(has_only_buttons);
                 self.card.after_render(&self.learning, run.playback.playing);
@@ -133,7 +137,8 @@ impl Tools for LessonTools {
         let (task_kind, player) = (self.learning.kind(), self.learning.player.as_ref());
         Status {
             task_kind,
-            scene: self.learning.scene(),
+            scene: self.time_view.scene().or(self.learning.scene()),
+            is_loading: self.time_view.is_loading(),
             sets_pace: self.learning.sets_pace(),
             is_staged: self.learning.is_staged(),
             plays_to_next_text: player.is_some_and(Player::plays_to_next_text),
@@ -149,6 +154,8 @@ impl Tools for LessonTools {
                 super::lazy::loaded().course.map(|draw| draw(&self.learn_dialog, on)).unwrap_or_default()
             }
             Slot::TaskCard => self.card.view(&self.learning, on),
+            Slot::OnStage(ring, _) if ring.is_hidden() => Html::default(),
+            Slot::Board(..) if self.time_view.scene().is_some() => self.time_view.view(),
             Slot::Board(logs, marks) => {
                 self.board.view(logs, marks.and_then(|marks| marks.subjects.reason.clone()))
             }
@@ -169,7 +176,7 @@ impl Tools for LessonTools {
     }
 
     fn lay_out_board(&mut self, width: f64, height: f64) -> Option<Ring> {
-        self.board.lay_out(width, height)
+        self.time_view.lay_out(width, height).or_else(|| self.board.lay_out(width, height))
     }
 }
 
@@ -253,6 +260,7 @@ impl LessonTools {
         match msg {
             LessonsMsg::Host(msg) => <dyn Hosted>::handle_host_message(self, context, *msg),
             LessonsMsg::Learn(msg) => self.learn_dialog.handle_message(context.run, msg),
+            LessonsMsg::TimeView(TimeViewLoaded) => {}
             LessonsMsg::Task(TaskMsg::StartAgain) => self.start_again(context.run.on),
             LessonsMsg::Task(msg) => {
                 with_task_run(context.run, context.timeline, |run| self.learning.handle_message(run, msg));
@@ -292,6 +300,7 @@ impl LessonTools {
         *context.run.forbidden =
             self.learning.scene().and_then(|scene| scene.forbidden.clone()).unwrap_or_default();
         self.board.refresh(&self.learning, context.run.session.world());
+        self.time_view.refresh(&self.learning, context.run);
         self.update_page_keys();
     }
 

@@ -300,7 +300,7 @@ impl OpenRun {
         self.tools.as_ref().map(|tools| tools.view(slot, &self.on)).unwrap_or_default()
     }
 
-    fn tools_status(&self) -> Status<'_> {
+    pub fn tools_status(&self) -> Status<'_> {
         self.tools.as_ref().map(|tools| tools.status()).unwrap_or_default()
     }
 

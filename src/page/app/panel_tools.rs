@@ -23,6 +23,7 @@ use crate::page::stage::ring::Overlay;
 use raftglass_sim::{Origin, World};
 use raftglass_view::learn::resumption::rules_run_start;
 use raftglass_view::learn::script_start::ScriptStart;
+use raftglass_view::share::picture::ScriptView;
 use raftglass_view::stage::geometry::Ring;
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
@@ -248,8 +249,13 @@ impl PanelTools {
             self.share.close();
         }
         self.embedding.open(run, learning.script_source(), dialog == Some(Dialog::Embed));
-        self.picture = (dialog == Some(Dialog::Picture))
-            .then(|| PictureDialog::new(run, learning.scene(), self.lessons.board.plan(), task.is_some()));
+        self.picture = (dialog == Some(Dialog::Picture)).then(|| {
+            let view = match (self.lessons.board.plan(), learning.scene().and(learning.lines())) {
+                (Some(plan), _) => ScriptView::Logs(plan),
+                (None, lines) => ScriptView::of(lines.unwrap_or_default()),
+            };
+            PictureDialog::new(run, learning.scene(), view, task.is_some())
+        });
         self.palette.open(run, dialog == Some(Dialog::Palette), task.is_some());
         self.storyboard = task
             .filter(|_| dialog == Some(Dialog::Storyboard))

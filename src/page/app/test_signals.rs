@@ -50,6 +50,7 @@ impl App {
             }
             Loading::Failed { .. } => false,
         };
-        self.pending.is_some() && !has_failed || lacks_views || self.write_page.is_loading()
+        let lacks_picture = self.run.as_ref().is_some_and(|run| run.tools_status().is_loading);
+        self.pending.is_some() && !has_failed || lacks_views || lacks_picture || self.write_page.is_loading()
     }
 }

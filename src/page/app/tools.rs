@@ -49,7 +49,7 @@ pub trait Tools: Any {
         actions::on(subject, world, forbidden).iter().find(|offer| offer.key == Some(key)).map(Msg::from)
     }
 
-    /// Lays out the log view for a stage of this size, and returns its column of servers. Returns `None` if the
+    /// Lays out the log view or the time view for a stage of this size, and returns its column of servers. Returns `None` if the
     /// task has the ring.
     fn lay_out_board(&mut self, _width: f64, _height: f64) -> Option<Ring> {
         None
@@ -77,6 +77,8 @@ pub struct Status<'a> {
     pub plays_to_next_text: bool,
     /// Whether the task's card is rendered by the tools of the panels.
     pub needs_panels: bool,
+    /// Whether the code of the task's picture is being fetched.
+    pub is_loading: bool,
 }
 
 /// Returns the tools of a lower level as their own type, for the next level to wrap.

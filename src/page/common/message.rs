@@ -22,7 +22,7 @@ use std::rc::Rc;
 use yew::AttrValue;
 
 use imports::{ImportMsg, TraceMsg};
-use learn::{ExamMsg, LearnMsg, TaskMsg};
+use learn::{ExamMsg, LearnMsg, TaskMsg, TimeViewLoaded};
 use notice::Notice;
 use open_request::{OpenRequest, Ticket, UrlChange};
 use panels::{DiagramMsg, EventsMsg, InvariantsMsg, NetworkMsg, RulesMsg, ScriptMsg};
@@ -202,6 +202,7 @@ tool_messages! {
         Host(HostMsg),
         Learn(LearnMsg),
         Task(TaskMsg),
+        TimeView(TimeViewLoaded),
     }
     Panels(PanelsMsg) {
         Diagram(DiagramMsg),

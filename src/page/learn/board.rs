@@ -11,7 +11,7 @@ use raftglass_sim::World;
 use raftglass_text::{self as text, Language};
 use raftglass_view::common::views::{LogView, ServerView};
 use raftglass_view::learn::learning::Learning;
-use raftglass_view::stage::board::{Board, Layout, Plan, Table, TextRoom};
+use raftglass_view::stage::board::{Board, Layout, Plan, Table};
 use raftglass_view::stage::geometry::Ring;
 use raftglass_view::stage::logs::window::Window;
 use raftglass_view::stage::reason::{Grid, Reason};
@@ -97,11 +97,7 @@ impl BoardState {
             has_legend: false,
             ..beside_ring.clone()
         };
-        let text_room = match plan.text_room {
-            TextRoom::Note => "above-note",
-            TextRoom::Question => "above-question",
-            TextRoom::Task => "above-task",
-        };
+        let text_room = plan.text_room.class();
         let class = format!("board {text_room}{}", if plan.has_lane { " with-lanes" } else { "" });
         let labels = board.description();
         html! {
@@ -116,7 +112,7 @@ impl BoardState {
 }
 
 /// Returns the largest number of answers to one question. The text below the table keeps room for them.
-fn max_answers(lines: &[Line]) -> usize {
+pub(super) fn max_answers(lines: &[Line]) -> usize {
     let questions = lines.split(|line| matches!(line, Line::Question(_)));
     questions.map(|lines| lines.iter().filter(|line| line.is_answer()).count()).max().unwrap_or_default()
 }

@@ -57,7 +57,7 @@ impl DiagramPanel {
             DiagramMsg::Resize(width, height) => {
                 self.size = (width, height);
                 if width > 0.0 && self.view.is_none() {
-                    self.view = Some(Viewport::new(now, width));
+                    self.view = Some(Viewport::new(end));
                 }
             }
             DiagramMsg::Hover(point) => self.point(run, timeline, point),
@@ -94,7 +94,7 @@ impl DiagramPanel {
                 view.show(now);
                 view.follow(now);
             }),
-            DiagramMsg::ToggleHeartbeats => self.edit_view(|view| view.folds = !view.folds),
+            DiagramMsg::ToggleAllMessages => self.edit_view(|view| view.shows_all = !view.shows_all),
         }
     }
 
@@ -149,7 +149,7 @@ impl DiagramPanel {
     ) -> Option<(DiagramView<'a>, DrawingArea)> {
         let view = self.view.as_ref()?;
         let diagram = chart_or_overview(run, timeline, &self.cache, view)?;
-        Some((diagram, DrawingArea::new(view.window, self.size.0, self.size.1, diagram.lanes())))
+        Some((diagram, diagram.area(view.window, self.size.0, self.size.1)))
     }
 
     fn paint_input<'a>(
@@ -164,9 +164,8 @@ impl DiagramPanel {
         Some((&mut self.painter, PaintInput { diagram, view, size: self.size, tooltip, loading }))
     }
 
-    /// Returns whether heartbeats are collapsed.
-    fn folds_heartbeats(&self) -> bool {
-        self.view.is_some_and(|view| view.folds)
+    fn shows_all(&self) -> bool {
+        self.view.is_some_and(|view| view.shows_all)
     }
 
     fn item_under(&self, point: (f64, f64)) -> Option<Key> {
@@ -190,14 +189,14 @@ impl PanelState for DiagramPanel {
         self.catch_up(run, timeline);
         self.tooltip = self.find_tooltip(run, timeline);
         self.screen_reader_lines = self.describe_latest(run, timeline).unwrap_or_default();
-        self.labels = controls::lane_labels(run, self.visible_diagram(run, timeline), self.size.1);
+        self.labels = controls::lane_labels(run, self.visible_diagram(run, timeline));
     }
 
     fn view(&self, on: &Callback<Msg>) -> Html {
         let (refs, follows) = (&self.painter.refs, self.view.is_some_and(|view| view.follows));
         html! {
             <div class="diagram">
-                { part(Toolbar { follows, folds: self.folds_heartbeats(), caption: refs.caption.clone(), on: on.clone() }) }
+                { part(Toolbar { follows, shows_all: self.shows_all(), caption: refs.caption.clone(), on: on.clone() }) }
                 <div class="dg-frame">
                     <div class="dg-inside" ref={refs.container.clone()}>
                         { part(LaneLabels { labels: self.labels.clone(), on: on.clone() }) }

@@ -17,8 +17,9 @@ use raftglass_sim::{Micros, Record, ReplayEnd, World};
 use raftglass_text::share::{picture as text, storyboard};
 use raftglass_text::{Label, thousandths};
 use raftglass_view::learn::scene::Scene;
-use raftglass_view::share::picture::{Clip, Picture, Refusal, picture_in_pieces, still, still_of_scene};
-use raftglass_view::stage::board::Plan;
+use raftglass_view::share::picture::{
+    Clip, Picture, Refusal, ScriptView, picture_in_pieces, still, still_of_scene,
+};
 use raftglass_view::timeline::TimelineKind;
 use std::mem;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -66,29 +67,33 @@ const LENGTHS_SECS: [u64; 4] = [5, 10, 20, 30];
 const DEFAULT_LENGTH_SECS: u64 = 10;
 
 impl PictureDialog {
-    /// Draws the displayed moment, with the `scene` of the open task and the `plan` of its log view.
+    /// Draws the displayed moment, with the `scene` of the open task and the `view` of its script.
     pub fn new(
         run: &RunState,
         scene: Option<&Scene>,
-        plan: Option<Plan>,
+        view: ScriptView,
         has_storyboard: bool,
     ) -> PictureDialog {
         let world = run.session.world();
         let millis = world.now().0 / 1_000;
         // The panels bring the ring back.
-        let plan = if *run.panels_open { None } else { plan };
+        let view = match view {
+            ScriptView::Time(story) if !story.contains(world) => ScriptView::Ring,
+            _ if *run.panels_open => ScriptView::Ring,
+            view => view,
+        };
         let picture = match scene {
-            Some(scene) => still_of_scene(world, scene, plan),
+            Some(scene) => still_of_scene(world, scene, &view),
             None => still(world, None),
         };
         PictureDialog {
             cursor: Micros::from_millis(millis),
             still: Preview::new(picture, format!("{millis}ms-still")),
             hidden: scene.map(|scene| scene.hidden.clone()).unwrap_or_default(),
-            refusal: match (plan, millis) {
-                (Some(_), _) => Some(text::ONLY_RING),
-                (None, 0) => Some(text::NO_TIME_PASSED),
-                (None, _) => None,
+            refusal: match (view, millis) {
+                (ScriptView::Ring, 0) => Some(text::NO_TIME_PASSED),
+                (ScriptView::Ring, _) => None,
+                _ => Some(text::ONLY_RING),
             },
             has_storyboard,
             animation: None,

@@ -89,8 +89,12 @@ impl Painter {
                 .set_text_content(Some(&text::seconds(now)));
         }
         // The servers may be rendered later than the stage, or again.
-        if self.ring != *input.ring || !self.timers.first().is_some_and(TimerArc::is_connected) {
+        let has_arcs = input.ring.is_hidden() || self.timers.first().is_some_and(TimerArc::is_connected);
+        if self.ring != *input.ring || !has_arcs {
             self.place(input.ring);
+        }
+        if input.ring.is_hidden() {
+            return self.flights.clear();
         }
         let reduced_motion = self.reduces_motion();
         let remaining = |arc: &TimerArc| {

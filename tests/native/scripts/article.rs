@@ -1,7 +1,10 @@
 //! Tests the scripts of the article in `www/learn/raft`.
 
 use super::golden::parse;
+use expect_test::expect_file;
 use raftglass::script::{Challenge, Line, Script, run};
+use raftglass_text::{chinese, set_language};
+use raftglass_view::share::picture::still_of_script;
 use std::fs;
 use std::path::Path;
 
@@ -35,6 +38,20 @@ fn every_goal_is_reached_with_the_buttons_in_both_languages() {
     let figures: Vec<_> = english.iter().filter_map(Challenge::with_optional_goals).collect();
     assert_eq!(figures.len(), 8);
     assert!(figures.iter().all(|figure| (1..=3).contains(&figure.buttons.len()) && figure.goals.len() <= 3));
+}
+
+/// The guide shows the English picture below its script. `UPDATE_EXPECT=1` renews both.
+#[test]
+fn the_pictures_of_the_three_timers_are_those_of_the_guide_s_script() {
+    let guide = include_str!("../../../docs/guides/writing-lessons.md");
+    let text =
+        guide.split("```").find_map(|block| block.strip_prefix("raftglass\n// Three timers\n")).unwrap();
+    let script = Script::parse(text).unwrap();
+    let draw = || still_of_script(&run(&script).unwrap(), &script, true, None).svg;
+    expect_file!["../../../www/learn/raft/figures/three-timers.svg"].assert_eq(&draw());
+    set_language(Some(chinese::catalogue()));
+    expect_file!["../../../www/learn/raft/figures/zh/three-timers.svg"].assert_eq(&draw());
+    set_language(None);
 }
 
 #[test]

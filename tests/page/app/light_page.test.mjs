@@ -43,6 +43,15 @@ test("a lesson loads no panels, and keeps its step when they arrive", async (t) 
   await showsStep(page, /1 of 10/);
 });
 
+test("only a script with the time view loads it, and the ring stands in if that fails", async (t) => {
+  const { page, chunks } = await openDefault(t, "?lesson=terms", { troublesExpected: true });
+  await page.locator(".time-view .dg-head").first().waitFor();
+  assert.deepEqual(chunks(), ["lessons", "stage", "time"]);
+  await page.route(/split_time/, (route) => route.fulfill({ status: 503 }));
+  await page.reload();
+  await page.locator(".ring [data-server=S1]").waitFor();
+});
+
 test("Learn and the branches load only their views, also after a failed download", async (t) => {
   const { page, cluster, chunks } = await openDefault(t, "?seed=1&at=1000&paused", { troublesExpected: true });
   await page.route(/split_dialogs/, (route) => route.fulfill({ status: 503 }));

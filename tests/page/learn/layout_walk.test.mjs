@@ -6,8 +6,8 @@ import { builtInNames } from "../harness/built-in.mjs";
 import { SETTINGS, describe, openIn, walk, walkFreePlay, wrongAnswers } from "../harness/layout-walk.mjs";
 
 const { projector, laptop, column, phone } = SETTINGS;
-/** The lessons for the other settings: two with the log view, and two with the ring. */
-const SAMPLE = ["figure-7", "figure-8", "first-election", "minority-leader"];
+/** The lessons for the other settings: two with the log view, two with the ring, and one with the time view. */
+const SAMPLE = ["figure-7", "figure-8", "first-election", "minority-leader", "terms"];
 
 for (const setting of Object.values(SETTINGS)) {
   test(describe(setting), async (t) => {
@@ -27,7 +27,7 @@ for (const setting of Object.values(SETTINGS)) {
     });
     await t.test("free play", async (t) => assert.deepEqual(await walkFreePlay(t, setting), []));
     if (setting !== phone) return;
-    assert.equal(total.questions, 46);
+    assert.equal(total.questions, 48);
     assert.ok(total.questionsInSight >= 40, `${total.questionsInSight} questions need no scrolling`);
   });
 }

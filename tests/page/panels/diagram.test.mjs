@@ -8,7 +8,7 @@ import { violations } from "../harness/axe.mjs";
 import { allCommitted } from "../harness/cluster.mjs";
 import { passing } from "../harness/frames.mjs";
 import { openCluster } from "../harness/open.mjs";
-import { PATIENCE, soon, until as eventually } from "../harness/soon.mjs";
+import { PATIENCE, until as eventually } from "../harness/soon.mjs";
 
 const FIELD = ".dg-field";
 
@@ -16,7 +16,7 @@ const FIELD = ".dg-field";
 function read() {
   const all = (selector) => [...document.querySelectorAll(selector)].map(({ dataset }) => ({ ...dataset }));
   const { fromUs, toUs } = document.querySelector(".dg-field").dataset;
-  return { arrows: all(".dg-arrow"), marks: all(".dg-mark").map(({ mark }) => mark), from: Number(fromUs), to: Number(toUs) };
+  return { arrows: all(".dg-arrow"), marks: all("[data-mark]").map(({ mark }) => mark), from: Number(fromUs), to: Number(toUs) };
 }
 
 /** Waits until the drawing fits, and returns it. */
@@ -63,8 +63,10 @@ test("messages, elections, commits and crashes are drawn, and kept as pictures",
   const { page, cluster } = await openCluster(t, { query });
   const id = "S1";
   await cluster.until((view) => !view.playing && view.servers.some((server) => server.role === "leader" && server.id !== id), "another leader");
-  await page.getByRole("button", { name: "Whole run" }).click();
-  const drawn = await until(page, ({ marks }) => marks.includes("crash") && marks.includes("elected"), "a crash and an election");
+  const fitted = await until(page, ({ from, marks }) => from === 0 && marks.includes("crash") && marks.includes("granted"), "a crash and an election");
+  assert.ok(!fitted.marks.includes("durable"));
+  await page.getByRole("button", { name: "All messages" }).click();
+  const drawn = await until(page, ({ arrows }) => arrows.length > fitted.arrows.length, "all messages");
   assert.ok(drawn.marks.includes("granted") && drawn.marks.includes("durable"), `${drawn.marks}`);
   for (const kind of ["RequestVote", "RequestVoteReply", "AppendEntries"]) {
     assert.ok(drawn.arrows.some((arrow) => arrow.kind === kind), `no ${kind}`);
@@ -89,10 +91,10 @@ test("messages, elections, commits and crashes are drawn, and kept as pictures",
   assert.deepEqual(await violations(page), []);
 });
 
-test("one looks nearer, elsewhere, and at what is no heartbeat", async (t) => {
+test("the diagram opens fitted to the run, and zooms, scrolls and follows", async (t) => {
   const { page, cluster } = await openDiagram(t, 82);
   const { timeUs } = await cluster.view();
-  const first = await until(page, ({ from, to, arrows }) => from < timeUs && timeUs <= to && arrows.length > 8, "the present");
+  const first = await until(page, ({ from, to, arrows }) => from === 0 && timeUs <= to && arrows.length > 8, "the whole run");
   // The line of the present stands where the present is.
   const [field, present] = [await page.locator(FIELD).boundingBox(), await page.locator(".dg-present").boundingBox()];
   const there = field.x + ((timeUs - first.from) / lengthOf(first)) * field.width;
@@ -115,12 +117,8 @@ test("one looks nearer, elsewhere, and at what is no heartbeat", async (t) => {
 
   // Dragged to before the panel was opened: what happened there is made again.
   await page.getByRole("button", { name: "Whole run" }).click();
-  const whole = await until(page, ({ from, marks }) => from === 0 && marks.includes("elected"), "the whole run");
+  const whole = await until(page, ({ from, marks }) => from === 0 && marks.includes("granted"), "the whole run");
   assert.ok(whole.to >= timeUs);
-  await page.getByRole("button", { name: "Hide heartbeats" }).click();
-  const folded = await until(page, ({ arrows }) => arrows.length < whole.arrows.length / 2, "heartbeats to be folded");
-  assert.ok(folded.arrows.some(({ kind }) => kind === "RequestVote") && folded.marks.includes("beat"));
-  await page.getByRole("button", { name: "Hide heartbeats" }).click();
   for (let zooms = 0; zooms < 8; zooms += 1) await key(page, "+");
   await until(page, (drawn) => lengthOf(drawn) < lengthOf(whole) / 4, "the keys");
   await key(page, "Home");
@@ -166,7 +164,7 @@ test("each thing is told, and leads to where it was", async (t) => {
   // With the pointer: an arrow that has arrived, in its middle, where no sign is and no other arrow.
   await page.getByRole("button", { name: "Whole run" }).click();
   await until(page, ({ from }) => from === 0, "the whole run");
-  const entries = await middles(page, '.dg-arrow.append.asks[data-end="received"]');
+  const entries = await middles(page, '.dg-arrow[data-kind="AppendEntries"][data-end="received"]');
   assert.ok(entries.length > 0, "no entries were sent");
   const said = async ({ x, y }) => {
     await page.mouse.move(x, y, { steps: 2 });
@@ -221,8 +219,7 @@ test("from afar the whole run is in sight, and each server's messages are counte
       letters: document.querySelector(".dg-picture").innerHTML.length,
       traffic: [...document.querySelectorAll(".dg-traffic:not(.lost)")].map((it) => it.getBBox().height),
       lost: document.querySelectorAll(".dg-traffic.lost").length,
-      paths: [...document.querySelectorAll(".dg-traffic")].map((it) => it.getAttribute("d")).join(),
-      terms: [...document.querySelectorAll(".dg-leads text")].map((it) => it.textContent),
+      terms: [...document.querySelectorAll(".dg-stretch text")].map((it) => it.textContent),
     }));
   // It stays whole while time passes, and says what it leaves out.
   await cluster.until(({ timeUs }) => timeUs > 114_000_000, "time");
@@ -234,20 +231,11 @@ test("from afar the whole run is in sight, and each server's messages are counte
   assert.match(await page.locator(".dg-picture").getAttribute("aria-label"), /overview: elections [1-9]\d*, crashes 2, commits [1-9]/);
   assert.deepEqual(await violations(page), []);
 
-  // Without heartbeats there are fewer messages, and with them again as many.
-  const { paths } = await look();
-  const fold = page.getByRole("button", { name: "Hide heartbeats" });
-  await fold.click();
-  await soon(async () => (await look()).paths !== paths, true);
-  assert.equal((await look()).traffic.length, 5);
-  await fold.click();
-  await soon(async () => (await look()).paths, paths);
-
   // The file shows the same.
   const svg = (await saved(page, "Save as SVG")).bytes.toString();
   const count = (text, what) => text.split(what).length - 1;
   assert.equal(count(svg, 'data-mark="crash"'), 2);
-  assert.ok(count(svg, 'class="dg-traffic"') >= 5 && svg.includes("messages sent") && !svg.includes("data-kind"));
+  assert.ok(count(svg, 'fill-opacity="0.32"') >= 5 && svg.includes("messages sent") && !svg.includes("data-kind"));
 
   // A sign tells what it is, and leads there.
   const crash = await page.locator('.dg-mark[data-mark="crash"]').first().boundingBox();

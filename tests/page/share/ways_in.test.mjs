@@ -19,6 +19,7 @@ const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url)
 const TYPES = { html: "text/html; charset=utf-8", js: "text/javascript", css: "text/css" };
 
 const FIGURE_7 = read("docs/guides/writing-lessons.md").match(/```raftglass\n(\/\/ Figure 7[^`]*)```/)[1];
+const WHO_VOTES = read("tests/released/scripts/20-time-view.raft");
 const QUIZ = `// Two are down
 raftglass servers=5 election-timeout=60..60s heartbeat=60s
 elect S1
@@ -114,6 +115,12 @@ const WALKS = {
     const screens = [await screen(app, "Is there still"), await answerQuiz(app)];
     assert.deepEqual(await stopped(app), ["S4", "S5"]);
     return screens;
+  }],
+  "the time view": [WHO_VOTES, async (app) => {
+    const question = await screen(app, "For whom will S3 vote?");
+    await press(app, "S4");
+    assert.ok(question.labels.includes("S4's timer expires in 45 ms."));
+    return [question, await screen(app, "S4's request arrives")];
   }],
   "a challenge": [CHALLENGE, async (app) => [await screen(app, "S3 leads")]],
 };

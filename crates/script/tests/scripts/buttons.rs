@@ -85,6 +85,10 @@ fn mistakes_have_their_line() {
         ("hide terms commands", 1, FigureRule::TermsOrCommands),
         ("disk S1 holds log 1\nhide terms", 2, FigureRule::TermsOrCommands),
         ("show electable\n> Who wins?", 1, FigureRule::HidesRing),
+        ("show diagram\nshow electable", 2, FigureRule::HidesRing),
+        ("show diagram\nhide ring", 2, FigureRule::DiagramOrLogs),
+        ("show diagram\nbutton write", 2, FigureRule::WatchesDiagram),
+        ("show diagram\ngoal A when leader", 2, FigureRule::WatchesDiagram),
     ] {
         let errors = Script::parse(text).unwrap_err();
         let found: Vec<_> = errors.iter().map(|error| (error.line, error.error.expected)).collect();

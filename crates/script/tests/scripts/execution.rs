@@ -184,3 +184,19 @@ fn challenge_stops_at_the_event_limit_in_its_start_and_in_its_solution() {
     assert!(exceeds(format!("wait 100000000s\n{GOAL}")));
     assert!(exceeds(format!("{GOAL}\nwait 100000000s")));
 }
+
+#[test]
+fn link_sets_the_total_delay_in_both_directions() {
+    let record =
+        |lines: &str| script::print(run_ok(&format!("raftglass latency=10..10ms\n{lines}")).record());
+    let slowed = record("slow S1 S3 45..45ms\nslow S3 S1 45..45ms");
+    assert_eq!(record("link S1 S3 55ms\nlink S3 S1 55ms\nlink S1 S2 10ms"), slowed);
+    for latency in ["5..15ms", "60..60ms"] {
+        let failure = run_err(&format!("raftglass latency={latency}\nlink S1 S3 55ms"));
+        assert_eq!(failure.why, WhyFailed::LinkLatency(Micros::from_millis(55)));
+    }
+    for ends in ["S1 S1", "S1 S9"] {
+        let failure = run_err(&format!("raftglass latency=10..10ms\nlink {ends} 10ms"));
+        assert!(matches!(failure.why, WhyFailed::Action(_)), "{failure}");
+    }
+}

@@ -177,6 +177,11 @@ fn any_step() -> impl Strategy<Value = Step> {
         (any_server(), any::<u64>())
             .prop_map(|(server, within)| Step::Elect { server, within: Micros(within) }),
         any_wait().prop_map(Step::Wait),
+        (any_server(), any_server(), any::<u64>()).prop_map(|(one, other, delay)| Step::Link(
+            one,
+            other,
+            Micros(delay)
+        )),
         any_text().prop_map(Step::Mark),
         any_condition().prop_map(Step::Expect),
     ]

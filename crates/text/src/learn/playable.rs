@@ -109,11 +109,17 @@ pub(crate) fn expected(rule: FigureRule) -> String {
         FigureRule::SolutionLast => t!("this line above the solution's first press or wait"),
         FigureRule::NoLesson => t!("another line: this one has no effect in a script with buttons"),
         FigureRule::HasButton => t!("a button line in this script"),
-        FigureRule::RingOrLogs => t!("either ring or logs: one of them must stay visible"),
+        FigureRule::RingOrLogs => {
+            t!("either ring or logs, or “show diagram” to draw lanes over time in place of both")
+        }
         FigureRule::TermsOrCommands => {
             t!("either terms or commands: an entry must show one, and bare terms hide commands")
         }
         FigureRule::HidesRing => t!("the line “hide ring” in this script, which makes room for electable"),
+        FigureRule::DiagramOrLogs => t!("either “hide ring” or “show diagram”: each replaces the ring"),
+        FigureRule::WatchesDiagram => {
+            t!("a script without “show diagram”: remove that item to use buttons or goals")
+        }
     };
     fixed.to_owned()
 }

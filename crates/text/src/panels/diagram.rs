@@ -20,9 +20,9 @@ pub const FIT: Label = label!("Whole run");
 /// Label of the switch that keeps the space-time diagram scrolled to the newest events.
 pub const FOLLOW: Label = label!("Follow");
 pub const FOLLOW_ABOUT: Label = label!("Keep the newest events in view");
-pub const FOLD: Label = label!("Hide heartbeats");
-pub const FOLD_ABOUT: Label =
-    label!("Hide heartbeats and their replies; a notch in the leader's bar marks each round");
+pub const ALL_MESSAGES: Label = label!("All messages");
+pub const ALL_MESSAGES_ABOUT: Label =
+    label!("Also show routine replies, messages to stopped servers, and disk writes");
 pub const SAVE_SVG: Label = label!("Save as SVG");
 pub const SAVE_PNG: Label = label!("Save as PNG");
 pub const NOT_SAVED: Label = label!("The PNG could not be created. Save it as SVG instead.");
@@ -41,9 +41,84 @@ pub const KEYS: Label = label!(
      Plus and minus: zoom. 0: whole run. End: now."
 );
 
+/// The words in the strip of terms, in the lanes, and above the links' delays.
+pub const ELECTION: Label = label!("election");
+pub const COMMITS: Label = label!("commits");
+pub const CRASHES: Label = label!("crashes");
+pub const RESTARTS: Label = label!("restarts");
+pub const NEWER_LOG: Label = label!("newer log");
+pub const DELAYS: Label = label!("delay in ms");
+
+pub fn in_election(term: &str) -> String {
+    t!("{term}: election", term)
+}
+
+pub fn without_leader(term: &str) -> String {
+    t!("{term}: no leader", term)
+}
+
+pub fn votes(candidate: ServerId) -> String {
+    t!("votes {candidate}", candidate)
+}
+
+pub fn pre_votes(candidate: ServerId) -> String {
+    t!("would vote {candidate}", candidate)
+}
+
+/// Joins a word that ends with a colon, and its explanation. A Chinese colon includes its space.
+pub fn joined(word: &str, explanation: &str) -> String {
+    format!("{word}{}{explanation}", if word.is_ascii() { " " } else { "" })
+}
+
+pub fn other_delays(millis: &str) -> String {
+    t!("others: {millis}", millis)
+}
+
+/// Formats a number of milliseconds without its unit. Only a number below 10 may have a decimal.
+pub fn millis(time: Micros) -> String {
+    let unit = if time.0 < 10_000 { 100 } else { 1_000 };
+    exact_millis(Micros((time.0 + unit / 2) / unit * unit))
+}
+
+pub fn exact_millis(time: Micros) -> String {
+    let number = format!("{}.{:03}", time.0 / 1_000, time.0 % 1_000);
+    number.trim_end_matches('0').trim_end_matches('.').to_owned()
+}
+
+pub fn with_unit(millis: &str) -> String {
+    format!("{millis} ms")
+}
+
+/// Formats the time that a fold of the axis leaves out.
+pub fn fold_length(time: Micros) -> String {
+    if time.0 < 1_000_000 {
+        with_unit(&millis(time))
+    } else {
+        format!("{} s", millis(Micros(time.0 / 1_000)))
+    }
+}
+
+/// Describes an event of a figure for screen readers, at its time on the axis.
+pub fn event(event: &NotificationKind, at: Micros) -> String {
+    format!("{}: {}", with_unit(&millis(at)), notification(event).sentence)
+}
+
+pub fn timer_due(server: ServerId, left: Micros) -> String {
+    t!("{server}'s timer expires in {millis} ms.", server, millis = millis(left))
+}
+
+pub fn link_delay(one: ServerId, other: ServerId, delay: Micros) -> String {
+    t!("A message between {one} and {other} takes {millis} ms.", one, other, millis = exact_millis(delay))
+}
+
+pub fn other_links(delay: Micros) -> String {
+    t!("Other messages take {millis} ms.", millis = exact_millis(delay))
+}
+
 /// An item in the legend of an exported space-time diagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Key {
+    Request,
     Vote,
     Entries,
     Heartbeat,
@@ -55,7 +130,6 @@ pub enum Key {
     Traffic,
     /// The indicator of the number of lost messages, when zoomed out.
     Losses,
-    Elected,
     Crash,
     Leader,
     Candidate,
@@ -70,13 +144,13 @@ pub enum Key {
 /// Returns the label of a legend item.
 pub fn key(key: Key) -> &'static str {
     match key {
+        Key::Request => t!("request"),
         Key::Vote => t!("vote"),
         Key::Entries => t!("entries"),
         Key::Heartbeat => t!("heartbeat"),
         Key::Answer => t!("reply"),
         Key::Lost | Key::Losses => t!("lost"),
         Key::Traffic => t!("messages sent"),
-        Key::Elected => t!("elected"),
         Key::Crash => t!("crash"),
         Key::Leader => t!("leader"),
         Key::Candidate => t!("candidate"),

@@ -303,6 +303,10 @@ pub fn describe_failure(why: &WhyFailed) -> String {
         WhyFailed::Action(error) => refused(error),
         WhyFailed::NoServer(role) => crate::learn::playable::no_server(*role).to_owned(),
         WhyFailed::NoButton(name) => t!("There is no button “{name}”.", name),
+        WhyFailed::LinkLatency(delay) => t!(
+            "“link” needs a fixed latency of at most {delay}. Set one in the first line, as in latency=5..5ms.",
+            delay = crate::milliseconds(delay.0)
+        ),
         WhyFailed::NoRoom => t!("The browser’s storage has no space for this disk.").to_owned(),
         WhyFailed::Misplaced(place) => {
             t!("The run never reaches {place}: something earlier was changed.", place)

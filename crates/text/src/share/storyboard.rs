@@ -93,6 +93,9 @@ pub fn line_warning(warning: LineWarning) -> &'static str {
         LineWarning::HoldsFromStart => t!(
             "This goal holds from the start, so almost any action reaches it. Describe the change in stages, as in “no leader then leader”."
         ),
+        LineWarning::LongDiagram => t!(
+            "This script is too long for “show diagram”, so it is drawn as a ring. Shorten its waits, or send fewer heartbeats."
+        ),
         LineWarning::IgnoresAsk => t!(
             "“write …” ignores the commands that “ask” sends. To test such a client, use “c1 answered …” or “c1 waits”."
         ),

@@ -36,7 +36,7 @@ pub static CHAPTERS: [Chapter; 5] = [
         lessons: &["first-election", "split-vote", "timing"],
         questions: Some(QuestionKind::Timing),
         challenges: &["stale-vote"],
-        optional_lessons: &["disruptive-server"],
+        optional_lessons: &["terms", "disruptive-server"],
         optional_challenges: &[
             "elect-s3",
             "lonely-candidate",

@@ -1,7 +1,7 @@
 //! Decides what a script is: how it is shown, resumed and ended.
 
 use raftglass_embed::{Options, PagePart, Persist, SCRIPT_END};
-use raftglass_script::script::{Concept, Detail, Line, Script, ScriptKind, Subject};
+use raftglass_script::script::{Detail, Line, Script, ScriptKind, Subject};
 use raftglass_sim::Micros;
 
 #[cfg(test)]
@@ -106,7 +106,7 @@ impl Mode {
             || question_lines(&script.lines).next().is_some()
         {
             Look::Lesson
-        } else if shows_steps || is_custom && !Concept::hidden_in(&script.lines).is_empty() {
+        } else if shows_steps || is_custom && script.changes_picture() {
             Look::Steps
         } else if script.lines.iter().any(|line| matches!(line, Line::Prompt(_))) {
             Look::Prompts

@@ -38,7 +38,7 @@ impl PromptedAction {
         let action = match lines.get(prompt + 1)? {
             Line::Step { step: Step::Act(action), .. } => action.clone(),
             Line::Step { step: Step::OnMessage(verb, name), .. } => verb.action(name.find(world)?),
-            Line::Step { step: step @ Step::ByRole(_), .. } => {
+            Line::Step { step: step @ (Step::ByRole(_) | Step::Link(..)), .. } => {
                 step.actions(world).ok()?.into_iter().next()?
             }
             Line::Step { step: Step::Elect { server, .. }, .. } => Action::Timeout { server: *server },
@@ -46,6 +46,7 @@ impl PromptedAction {
         };
         let has_ring = !Concept::hidden_in(lines).contains(&Concept::Ring);
         let (target, label) = match control(&action, world) {
+            _ if lines.iter().any(Line::shows_diagram) => (Target::Button, lessons::DO_IT.to_string()),
             // A partition can be drawn only on the ring.
             Some((target, label)) if has_ring || !matches!(target, Target::Group(_)) => (target, label),
             _ => (Target::Button, lessons::DO_IT.to_string()),

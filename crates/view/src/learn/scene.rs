@@ -6,7 +6,9 @@ use crate::stage::board;
 use crate::stage::reason::Reason;
 use crate::stage::service::{Clients, Parts, Values};
 use raftglass_raft::{Decision, Index, ServerId, ServerSet};
-use raftglass_script::script::{Challenge, Concept, Condition, Detail, Fact, Line, Script, Step, Subject};
+use raftglass_script::script::{
+    Challenge, Concept, Condition, Detail, Fact, Line, Pattern, Script, Step, Subject,
+};
 use raftglass_sim::{Action, MessageId, Notification, NotificationKind, Violation, World};
 use std::slice;
 
@@ -31,6 +33,8 @@ pub struct Scene {
     pub entries: Vec<(ServerId, Index)>,
     /// The highlighted messages.
     pub messages: Vec<MessageId>,
+    /// The patterns of `show message`, with which the time view also highlights earlier messages.
+    pub patterns: Vec<Pattern>,
     pub service: Parts,
     /// The first words of the actions that a challenge forbids; `None` in a lesson.
     pub forbidden: Option<Vec<&'static str>>,
@@ -110,6 +114,7 @@ impl Scene {
         let hidden = Concept::hidden_in(lines);
         let is_shown = |detail: &Detail| match detail {
             Detail::Reason | Detail::Consequences | Detail::Electable => false,
+            Detail::Diagram => lines.iter().any(Line::shows_diagram),
             Detail::Votes if hidden.contains(&Concept::Votes) => false,
             _ if has_show(lines) => subjects.contains(&Subject::Detail(*detail)),
             Detail::Conclusions => false,
@@ -174,13 +179,14 @@ impl Scene {
                 Subject::Messages(pattern) => {
                     let matching = world.in_flight().filter(|flight| pattern.fits(&flight.trip()));
                     scene.messages.extend(matching.map(|flight| flight.id));
+                    scene.patterns.push(pattern);
                 }
                 _ => {}
             }
         }
         let named = named_servers(text).collect();
-        // Highlighting every server would single out none.
-        if scene.servers.is_empty() && named != world.members() {
+        // Highlighting every server would single out none. A lane of the time view already shows what its server did.
+        if scene.servers.is_empty() && named != world.members() && !scene.details.contains(&Detail::Diagram) {
             scene.servers = named;
         }
         if scene.hides(Concept::Ring) {

@@ -69,7 +69,7 @@ pub struct StepView {
     pub solution: Option<Vec<(String, bool)>>,
     /// The built-in challenge whose solution is shown.
     pub challenge: Option<&'static ChallengeCard>,
-    /// Whether the card says that the lesson's faults end after its last step.
+    /// Whether the card says that the lesson's faults end after its last step. The time view offers no way to play on.
     pub recovers: bool,
 }
 

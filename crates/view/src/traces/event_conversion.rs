@@ -246,10 +246,8 @@ impl<'a> Converter<'a> {
             }
             Step::RequestLost | Step::ReplyLost => {
                 let trip = self.in_flight.remove(&key)?;
-                // Choose the planned arrival so that the arrow ends halfway between the lanes.
-                let arrives = at.plus(at.since(trip.arrives)).plus(Micros(2));
                 return Some(vec![NotificationKind::Lost {
-                    trip: MessageSummary { arrives, ..trip },
+                    trip: MessageSummary { arrives: at, ..trip },
                     why: LossReason::Chance,
                 }]);
             }

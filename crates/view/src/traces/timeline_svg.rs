@@ -4,8 +4,8 @@ use super::event_conversion::{Converter, Step, page_id, step_of, steps, time_ran
 use super::event_view::is_listed;
 use super::player::RoleChange;
 use crate::panels::diagram::{
-    ChartBuilder, DiagramView, DrawingArea, Item, Lane, MarkKind, Overview, VisibleItems, content_with,
-    outline,
+    ChartBuilder, DiagramView, DrawingArea, Item, Lane, MarkKind, Options, Overview, VisibleItems, content,
+    outline, ticks,
 };
 use crate::timeline::{State, Stretch, Track, Window};
 use raftglass_raft::{ServerId, Term};
@@ -202,7 +202,7 @@ impl TestTimeline {
     pub fn draw_lanes(&self, width: i32, lane_height: f64) -> (String, i32) {
         let lanes = self.members.len() + usize::from(self.has_notes());
         let (window, width) = (self.window(), f64::from(width.max(1)));
-        let area = DrawingArea { window, width, height: height(lanes, lane_height), lanes };
+        let area = DrawingArea::new(window, width, height(lanes, lane_height), lanes, 0.0);
         let mut svg = String::new();
         for (server, from, to) in &self.cuts {
             let (x, y) = (area.x(*from), area.y(*server) - area.lane() / 2.0);
@@ -333,10 +333,12 @@ impl TestTimeline {
             2.0 * CONTEXT_STEPS as f64 * STEP_WIDTH,
             height(lanes, DIAGRAM_LANE_HEIGHT),
             lanes,
+            0.0,
         );
         let chart = builder.chart();
-        let visible = VisibleItems::new(chart, &area, (window.from, window.to), false);
-        let mut svg = content_with(chart, &area, &visible, None, clock);
+        let visible = VisibleItems::new(chart, &area, true);
+        let mut svg =
+            content(chart, &area, &visible, &Options { ticks: ticks(&area, clock), ..Options::default() });
         for mark in visible.marks.iter().map(|drawn| drawn.what) {
             if let Some(word) = tooltip(mark.sign) {
                 let path = outline(chart, &area, &Item::Mark(mark));
@@ -367,18 +369,16 @@ fn tooltip(kind: MarkKind) -> Option<&'static str> {
         MarkKind::Violation => traces::WRONG.as_str(),
         MarkKind::Crash => key(Key::Crash),
         MarkKind::Restart => mark_kind(TimelineKind::Restart),
-        MarkKind::Elected => key(Key::Elected),
         MarkKind::TimedOut => key(Key::Timeout),
-        MarkKind::Deposed => traces::STEPS_DOWN.as_str(),
         MarkKind::CutOff => text::DISCONNECTED.as_str(),
         MarkKind::Connected => traces::CONNECTED_AGAIN.as_str(),
         MarkKind::Commit => key(Key::Commit),
         MarkKind::Granted
         | MarkKind::Refused
         | MarkKind::Done
-        | MarkKind::Proposed
-        | MarkKind::Durable
-        | MarkKind::Beat => {
+        | MarkKind::Elected
+        | MarkKind::Stored
+        | MarkKind::Durable => {
             return None;
         }
     })

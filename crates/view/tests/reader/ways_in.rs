@@ -13,10 +13,9 @@ use raftglass_test_support::seeds;
 use raftglass_view::learn::message::TaskMsg;
 use raftglass_view::learn::scene::{Phase, Scene};
 use raftglass_view::learn::step::{StepContent, StepView};
-use raftglass_view::share::picture::{printout, still_of_scene, still_of_step};
+use raftglass_view::share::picture::{ScriptView, printout, still_of_scene, still_of_step};
 use raftglass_view::share::saved_page::PageContent;
 use raftglass_view::share::storyboard::steps;
-use raftglass_view::stage::board::Plan;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -117,7 +116,13 @@ impl Walk {
         if let Some(card) = card.as_ref().filter(|card| card.prompt.is_some()) {
             scene.messages = Scene::at(&script.lines, card.line, "", &self.worlds[index]).messages;
         }
-        still_of_scene(&self.worlds[index], &scene, Plan::of(&script.lines)).svg
+        let view = ScriptView::of(&script.lines);
+        // Otherwise every way would fall back to the ring, and still be equal.
+        assert!(
+            !matches!(&view, ScriptView::Time(story) if !story.contains(&self.worlds[index])),
+            "{script}"
+        );
+        still_of_scene(&self.worlds[index], &scene, &view).svg
     }
 
     /// Returns the index of a step's first screen. After a verdict, a note comes alone before it is joined by its prompt.
@@ -240,7 +245,7 @@ fn random_script(seed: u64) -> String {
     let mut lines = vec![
         pick(&["", "// A title"]),
         pick(&["raftglass servers=5", "raftglass servers=5 noop=off election-timeout=60..60s heartbeat=60s"]),
-        pick(&["", "", "hide terms", "hide ring", "hide ring commands"]),
+        pick(&["", "", "hide terms", "hide ring", "hide ring commands", "show diagram"]),
         "elect S1",
     ];
     let texts: &[&str] = match pick(&["drawing", "notes", "lesson", "lesson"]) {

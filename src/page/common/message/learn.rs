@@ -54,3 +54,6 @@ pub enum ExamMsg {
     /// More questions have been generated, or all of them.
     Progressed,
 }
+
+/// The download of the time view's code has ended.
+pub struct TimeViewLoaded;

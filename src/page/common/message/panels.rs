@@ -35,8 +35,8 @@ pub enum DiagramMsg {
     GoToPresent,
     /// Toggles whether the view follows the current time.
     ToggleFollow,
-    /// Toggles whether heartbeats are collapsed.
-    ToggleHeartbeats,
+    /// Toggles whether every message and disk write is drawn.
+    ToggleAllMessages,
     /// The pointer has moved to this x and y in the drawing, in CSS pixels, or has left it (`None`).
     Hover(Option<(f64, f64)>),
     /// The drawing was clicked at this x and y, in CSS pixels from its top left corner.

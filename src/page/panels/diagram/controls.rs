@@ -18,8 +18,8 @@ use yew::{Callback, Html, NodeRef, classes, html};
 pub struct Toolbar {
     /// Whether the viewport follows the current time.
     pub follows: bool,
-    /// Whether heartbeats are collapsed.
-    pub folds: bool,
+    /// Whether every message and disk write is drawn.
+    pub shows_all: bool,
     /// Element into which the painter writes the tooltip or a hint.
     pub caption: NodeRef,
     pub on: Callback<Msg>,
@@ -34,7 +34,7 @@ const HEARTBEAT_ICON: &str =
 
 impl Part for Toolbar {
     fn view(&self) -> Html {
-        let Toolbar { follows, folds, caption, on } = self;
+        let Toolbar { follows, shows_all, caption, on } = self;
         let icon_button =
             |name, path, msg: DiagramMsg| icon_button("quiet bare", name, path, None, on, msg.into());
         let toggle = |name: Label, path: &'static str, title: Label, pressed: bool, msg: DiagramMsg| {
@@ -55,7 +55,7 @@ impl Part for Toolbar {
                     { icon_button(text::ZOOM_IN, ZOOM_IN_ICON, DiagramMsg::Zoom { percent: 67, x: None }) }
                     { icon_button(text::FIT, FIT_ICON, DiagramMsg::Fit) }
                     { toggle(text::FOLLOW, FOLLOW_ICON, text::FOLLOW_ABOUT, *follows, DiagramMsg::ToggleFollow) }
-                    { toggle(text::FOLD, HEARTBEAT_ICON, text::FOLD_ABOUT, *folds, DiagramMsg::ToggleHeartbeats) }
+                    { toggle(text::ALL_MESSAGES, HEARTBEAT_ICON, text::ALL_MESSAGES_ABOUT, *shows_all, DiagramMsg::ToggleAllMessages) }
                     { save(text::SAVE_SVG, "SVG", DiagramMsg::SaveSvg) }
                     { save(text::SAVE_PNG, "PNG", DiagramMsg::SavePng) }
                 </div>
@@ -73,22 +73,28 @@ pub struct LaneLabel {
     selected: bool,
     /// Whether the server's row in the diagram is only high enough for a one-line label.
     compact: bool,
+    /// Whether the rows begin below a strip of terms.
+    is_below_terms: bool,
 }
 
 /// Minimum height of a server's row in the diagram for a two-line label, in CSS pixels.
 const TWO_LINE_MIN_HEIGHT: f64 = 32.0;
 
-pub fn lane_labels(
-    run: &RunState,
-    visible: Option<(DiagramView, DrawingArea)>,
-    height: f64,
-) -> Rc<[LaneLabel]> {
+pub fn lane_labels(run: &RunState, visible: Option<(DiagramView, DrawingArea)>) -> Rc<[LaneLabel]> {
     let members = run.session.world().members();
-    let compact = height - 32.0 < TWO_LINE_MIN_HEIGHT * members.len() as f64;
+    let compact = visible.as_ref().is_none_or(|(_, area)| area.lane() < TWO_LINE_MIN_HEIGHT);
+    let is_below_terms = visible.as_ref().is_some_and(|(_, area)| area.sizes.strip > 0.0);
     let label = |server| {
-        let state = visible.map(|(diagram, area)| diagram.lane_label(server, area.window));
+        let state = visible.as_ref().map(|(diagram, area)| diagram.lane_label(server, area.window));
         let (class, term) = state.unwrap_or(("", Term::ZERO));
-        LaneLabel { server, class, term, selected: run.selection.server() == Some(server), compact }
+        LaneLabel {
+            server,
+            class,
+            term,
+            selected: run.selection.server() == Some(server),
+            compact,
+            is_below_terms,
+        }
     };
     members.iter().map(label).collect()
 }
@@ -102,7 +108,7 @@ pub struct LaneLabels {
 impl Part for LaneLabels {
     fn view(&self) -> Html {
         let button = |label: &LaneLabel| {
-            let LaneLabel { server, class, term, selected, compact } = *label;
+            let LaneLabel { server, class, term, selected, compact, .. } = *label;
             let class =
                 classes!("dg-name", compact.then_some("tight"), class, format!("term-{}", term_colour(term)));
             html! {
@@ -113,6 +119,7 @@ impl Part for LaneLabels {
                 </button>
             }
         };
-        html! { <div class="dg-names">{ for self.labels.iter().map(button) }</div> }
+        let is_below_terms = self.labels.iter().any(|label| label.is_below_terms);
+        html! { <div class={classes!("dg-names", is_below_terms.then_some("below-terms"))}>{ for self.labels.iter().map(button) }</div> }
     }
 }

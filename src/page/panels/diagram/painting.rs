@@ -63,7 +63,7 @@ struct PaintedFrame {
     range: Window,
     length: Micros,
     size: (f64, f64),
-    folds: bool,
+    shows_all: bool,
     selected: Option<ServerId>,
 }
 
@@ -146,7 +146,7 @@ impl Painter {
             range: drawn_range(input.view),
             length: input.view.length(),
             size: input.size,
-            folds: input.view.folds,
+            shows_all: input.view.shows_all,
             selected: match *run.selection {
                 Selection::Server(server) => Some(server),
                 _ => None,
@@ -203,7 +203,7 @@ impl Painter {
     /// Highlights the tooltip's item, or else the selected message, and writes the caption.
     pub fn paint_tooltip(&mut self, run: &RunState, input: &PaintInput) {
         let (Some(elements), Some(drawn)) = (&self.elements, &self.drawn) else { return };
-        let (diagram, area) = (&input.diagram, drawn.area(input.diagram.lanes()));
+        let (diagram, area) = (&input.diagram, drawn.area(&input.diagram));
         let selected = || match (*run.selection, diagram) {
             (Selection::Message(id), DiagramView::Near(chart)) => chart.arrow(id).map(Item::Arrow),
             _ => None,
@@ -231,22 +231,22 @@ impl Painter {
 impl PaintedFrame {
     /// Returns whether `wanted` needs a redraw, because translating this frame is not enough.
     fn is_outdated(&self, wanted: &PaintedFrame, view: &Viewport) -> bool {
-        let same = (self.length, self.size, self.folds, self.selected)
-            == (wanted.length, wanted.size, wanted.folds, wanted.selected);
+        let same = (self.length, self.size, self.shows_all, self.selected)
+            == (wanted.length, wanted.size, wanted.shows_all, wanted.selected);
         !same || view.window.from < self.range.from || view.window.to > self.range.to
     }
 
-    fn area(&self, lanes: usize) -> DrawingArea {
+    fn area(&self, diagram: &DiagramView) -> DrawingArea {
         let ratio = self.range.length().0 as f64 / self.length.0.max(1) as f64;
-        DrawingArea::new(self.range, self.size.0 * ratio, self.size.1, lanes)
+        diagram.area(self.range, self.size.0 * ratio, self.size.1)
     }
 }
 
 impl CanvasElements {
     /// Replaces the SVG content. Returns the length of the SVG in bytes, and the clickable areas.
     fn draw(&self, input: &PaintInput, wanted: &PaintedFrame) -> (usize, HitTargets) {
-        let area = wanted.area(input.diagram.lanes());
-        let drawing = input.diagram.draw(&area, wanted.folds, wanted.selected);
+        let area = wanted.area(&input.diagram);
+        let drawing = input.diagram.draw(&area, wanted.shows_all, wanted.selected);
         self.content.set_inner_html(&drawing.svg);
         let (width, height) = (format!("{:.1}", area.width), format!("{:.0}", area.height));
         if self.picture.get_attribute("height").as_deref() != Some(&height) {
@@ -260,7 +260,7 @@ impl CanvasElements {
     /// Sets the `aria-label`, and the attributes with the visible range.
     fn set_label(&self, input: &PaintInput) {
         let Window { from, to } = input.view.window;
-        let area = DrawingArea::new(input.view.window, input.size.0, input.size.1, input.diagram.lanes());
+        let area = input.diagram.area(input.view.window, input.size.0, input.size.1);
         let summary = input.diagram.summary(&area);
         self.picture.set_attribute("aria-label", &summary).ok();
         self.field.set_attribute("data-from-us", &from.0.to_string()).ok();

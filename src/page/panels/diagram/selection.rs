@@ -22,7 +22,7 @@ impl DiagramPanel {
     /// Selects the next or previous visible arrow or icon, or the last one if none is selected.
     pub(super) fn select_adjacent(&mut self, run: &RunState, timeline: &Timeline, forward: bool) {
         let Some((diagram, area)) = self.visible_diagram(run, timeline) else { return };
-        let mut keys = diagram.items(&area, self.folds_heartbeats()).into_iter().map(|item| item.key());
+        let mut keys = diagram.items(&area, self.shows_all()).into_iter().map(|item| item.key());
         let next = match self.selected_item {
             None => keys.next_back(),
             Some(selected) if forward => keys.find(|key| *key > selected),

@@ -39,7 +39,7 @@ impl DiagramPanel {
             return None;
         }
         let (diagram, area) = self.visible_diagram(run, timeline)?;
-        let latest = diagram.items(&area, self.folds_heartbeats()).into_iter().rev().take(MAX_LINES);
+        let latest = diagram.items(&area, self.shows_all()).into_iter().rev().take(MAX_LINES);
         Some(latest.map(|item| AttrValue::from(describe(&item, run, timeline).sentence)).collect())
     }
 }

@@ -50,7 +50,7 @@ pub fn legend() -> Html {
     html! {
         <details class="lane-legend">
             <summary>{ text::LEGEND }</summary>
-            <ul>{ for legend_rows((true, true), |sign| sign != MarkKind::Durable, true).into_iter().chain(extra_rows).map(row) }</ul>
+            <ul>{ for legend_rows((true, true), |sign| !matches!(sign, MarkKind::Durable | MarkKind::Granted | MarkKind::Stored), true).into_iter().chain(extra_rows).map(row) }</ul>
         </details>
     }
 }

@@ -5,7 +5,7 @@ use crate::script::syntax::condition::Condition;
 use crate::script::syntax::message::MessageName;
 use crate::script::syntax::step::Step;
 use raftglass_raft::{ServerId, Term};
-use raftglass_sim::{ActionError, Place, SetupError};
+use raftglass_sim::{ActionError, Micros, Place, SetupError};
 use std::fmt;
 
 /// A runtime failure of a script line.
@@ -145,6 +145,8 @@ pub enum WhyFailed {
     NoServer(ServerRole),
     /// No earlier line defines the button that `press` names.
     NoButton(String),
+    /// `link` cannot set this delay, because the network's latency is a range, or is larger.
+    LinkLatency(Micros),
 }
 
 impl fmt::Display for Failure {
@@ -160,6 +162,7 @@ impl fmt::Display for WhyFailed {
             WhyFailed::Action(error) => error.fmt(f),
             WhyFailed::NoServer(role) => write!(f, "no server has the role `{}`", role.name()),
             WhyFailed::NoButton(name) => write!(f, "there is no button `{name}`"),
+            WhyFailed::LinkLatency(delay) => write!(f, "`link` needs a fixed latency of at most {delay}"),
             WhyFailed::NoRoom => f.write_str("not enough storage for the disk's contents"),
             WhyFailed::NoSuchMessage { name, in_flight } => {
                 write!(f, "no message in flight matches {name}; found {}", list(in_flight))

@@ -404,12 +404,19 @@ impl Runner {
                 self.causes.on_message_selected(self.line + 1, name, world);
                 self.actions.extend(step.actions(world)?);
             }
-            Step::Holds(..) | Step::ByRole(_) if first => self.actions.extend(step.actions(world)?),
+            Step::Holds(..) | Step::ByRole(_) | Step::Link(..) if first => {
+                self.actions.extend(step.actions(world)?)
+            }
             Step::Press(name) if first => {
                 let button = self.buttons.iter().find(|button| button.name() == name);
                 self.actions.extend(button.ok_or_else(|| WhyFailed::NoButton(name.clone()))?.actions(world)?);
             }
-            Step::Act(_) | Step::OnMessage(..) | Step::Holds(..) | Step::ByRole(_) | Step::Press(_) => {}
+            Step::Act(_)
+            | Step::OnMessage(..)
+            | Step::Holds(..)
+            | Step::ByRole(_)
+            | Step::Press(_)
+            | Step::Link(..) => {}
             Step::Elect { server, within } => {
                 let is_leader =
                     Condition::Servers(ServerSelector::One(*server), Fact::Is(ServerStatus::Leader));

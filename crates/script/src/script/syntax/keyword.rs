@@ -83,6 +83,7 @@ keywords! {
         Wait = "wait", "wait 50ms", Other;
         Mark = "mark", "mark here", Sentence;
         Expect = "expect", "expect S1 leader", Other;
+        Link = "link", "link S1 S2 50ms", Other;
     }
     /// The keyword of an action. Each except `Disk` has the name of its variant of `Action`.
     Action(Verb) {

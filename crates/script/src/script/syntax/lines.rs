@@ -10,7 +10,7 @@ use super::reader::{Reader, Word, is_fence};
 use super::record_format::ScriptError;
 use super::setup::{parse_settings, print_settings};
 use super::step::Step;
-use super::subject::Subject;
+use super::subject::{Detail, Subject};
 use crate::script::corrections::lenient;
 use crate::script::corrections::pasted::strip_paste_artifacts;
 use crate::script::corrections::remedies::error_with_remedy;
@@ -110,6 +110,10 @@ impl Script {
     /// Maximum number of errors to show to the user; the rest are only counted. A text that is not a script
     /// has an error on every line.
     pub const MAX_REPORTED_ERRORS: usize = 100;
+
+    /// Maximum number of events, actions and lines that the time view draws. Its dry run blocks the page.
+    #[doc(hidden)]
+    pub const MAX_DIAGRAM_STEPS: usize = 5_000;
 
     /// Parses a script, correcting unambiguous spelling variants such as `Crash s1`. A duration without a unit is in
     /// microseconds, because stored scripts may have one. For new input, use [`parse_typed`](Script::parse_typed).
@@ -303,6 +307,13 @@ impl Line {
     #[must_use]
     pub fn starts_attempt(&self) -> bool {
         matches!(self, Line::Goal { .. } | Line::Button(_))
+    }
+
+    /// Returns whether the line asks for the time view.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn shows_diagram(&self) -> bool {
+        matches!(self, Line::Show(items) if items.contains(&Subject::Detail(Detail::Diagram)))
     }
 
     /// Returns whether the line is an action or a wait.

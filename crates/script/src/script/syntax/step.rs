@@ -13,7 +13,7 @@ use super::setting_value::number_up_to;
 use crate::script::execution::failure::WhyFailed;
 use crate::script::execution::roles::ActionByRole;
 use raftglass_raft::ServerId;
-use raftglass_sim::{Action, MessageId, Micros, World};
+use raftglass_sim::{Action, MessageId, Micros, Span, World};
 use std::fmt;
 
 /// An executable script line.
@@ -44,6 +44,8 @@ pub enum Step {
     ByRole(Box<ActionByRole>),
     /// `press "Crash a follower"`: performs the actions of the [`Button`](crate::script::Button) with this name.
     Press(String),
+    /// `link S1 S3 55ms`: sets the total delay between two servers in both directions, as two `slow` actions.
+    Link(ServerId, ServerId, Micros),
 }
 
 /// The end condition of a `wait` step.
@@ -139,6 +141,7 @@ impl Step {
                 StepWord::Wait => Step::Wait(Wait::read(reader)?),
                 StepWord::Mark => Step::Mark(reader.text()?),
                 StepWord::Expect => Step::Expect(Condition::read(reader)?),
+                StepWord::Link => Step::Link(reader.server()?, reader.server()?, reader.value()?),
             }),
             Some(Keyword::Action(_)) => {
                 *reader = start;
@@ -162,6 +165,7 @@ impl Step {
                 vec![verb.action(name.find(world).ok_or_else(missing)?)]
             }
             Step::Holds(server, state) => set_disk_actions(*server, state, world),
+            Step::Link(one, other, delay) => link_actions(*one, *other, *delay, world)?,
             Step::ByRole(action) => {
                 let mut actions = Vec::new();
                 for step in action.resolve(world)? {
@@ -191,6 +195,25 @@ impl Step {
         *reader = start;
         parse_action(reader).map(Step::Act)
     }
+}
+
+/// Returns the actions that make a message between two servers take `delay`.
+fn link_actions(
+    one: ServerId,
+    other: ServerId,
+    delay: Micros,
+    world: &World,
+) -> Result<Vec<Action>, WhyFailed> {
+    let latency = world.dials().latency;
+    if latency.min != latency.max || latency.min > delay {
+        return Err(WhyFailed::LinkLatency(delay));
+    }
+    let extra = Span::always(delay.since(latency.min));
+    // The cluster rejects an action that changes nothing. It must still get to reject an invalid link.
+    let is_valid = one != other && world.members().contains(one) && world.members().contains(other);
+    let directions = [(one, other), (other, one)].into_iter();
+    let changed = directions.filter(|(from, to)| !is_valid || world.extra_latency(*from, *to) != extra);
+    Ok(changed.map(|(from, to)| Action::SlowLink { from, to, extra }).collect())
 }
 
 /// Returns whether `word` looks like a message ID, such as `m17`.
@@ -250,6 +273,7 @@ impl fmt::Display for Step {
             Step::Mark(name) => write!(f, "{} {}", StepWord::Mark, quote::Text(name)),
             Step::Expect(condition) => write!(f, "{} {condition}", StepWord::Expect),
             Step::ByRole(action) => action.fmt(f),
+            Step::Link(one, other, delay) => write!(f, "{} {one} {other} {}", StepWord::Link, delay.print()),
             Step::Press(name) => write!(f, "{} {}", LineWord::Press, quote::Text(name)),
         }
     }

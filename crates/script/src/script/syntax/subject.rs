@@ -42,6 +42,8 @@ pub enum Detail {
     Consequences,
     /// `electable`: the number of votes that each server's log could get.
     Electable,
+    /// `diagram`: lanes over time in place of the ring, in the whole script.
+    Diagram,
 }
 
 impl Detail {
@@ -56,6 +58,7 @@ impl Detail {
         Detail::Conclusions,
         Detail::Consequences,
         Detail::Electable,
+        Detail::Diagram,
     ];
 
     /// Returns the keyword in a script.
@@ -76,6 +79,7 @@ const KEYWORDS: &[&str] = &[
     "conclusions",
     "consequences",
     "electable",
+    "diagram",
     "entry",
     "message",
 ];

@@ -90,6 +90,10 @@ pub enum FigureRule {
     TermsOrCommands,
     /// `show electable` needs `hide ring`, because the ring has no room for its labels.
     HidesRing,
+    /// A script has `show diagram` or `hide ring`, but not both.
+    DiagramOrLogs,
+    /// A script with `show diagram` has no buttons or goals, because its reader only watches.
+    WatchesDiagram,
 }
 
 impl FigureRule {
@@ -100,7 +104,8 @@ impl FigureRule {
 
     /// Returns the index of each line that breaks a rule.
     pub(crate) fn violations(lines: &[Line]) -> Vec<(usize, FigureRule)> {
-        let is_figure = lines.iter().any(|line| matches!(line, Line::Button(_)));
+        let has_diagram = lines.iter().any(Line::shows_diagram);
+        let is_figure = !has_diagram && lines.iter().any(|line| matches!(line, Line::Button(_)));
         let hidden = Concept::hidden_in(lines);
         let hides_both = |items: &[Concept], pair: [Concept; 2]| {
             pair.iter().all(|concept| hidden.contains(concept))
@@ -119,6 +124,8 @@ impl FigureRule {
                 Line::Step { step: Step::Press(name), .. } if !names.contains(&name.as_str()) => {
                     Self::KnownButton
                 }
+                Line::Hide(items) if has_diagram && items.contains(&Concept::Ring) => Self::DiagramOrLogs,
+                Line::Button(_) | Line::Goal { .. } if has_diagram => Self::WatchesDiagram,
                 Line::Hide(items) if hides_both(items, [Concept::Ring, Concept::Logs]) => Self::RingOrLogs,
                 Line::Hide(items) if hides_both(items, [Concept::Terms, Concept::Commands]) => {
                     Self::TermsOrCommands
@@ -160,11 +167,17 @@ impl FigureRule {
             Self::SolutionLast => "this line above the solution's first press or wait",
             Self::NoLesson => "another line: this one has no effect in a script with buttons",
             Self::HasButton => "a button line in this script",
-            Self::RingOrLogs => "either ring or logs: one of them must stay visible",
+            Self::RingOrLogs => {
+                "either ring or logs, or `show diagram` to draw lanes over time in place of both"
+            }
             Self::TermsOrCommands => {
                 "either terms or commands: an entry must show one, and bare terms hide commands"
             }
             Self::HidesRing => "the line `hide ring` in this script, which makes room for electable",
+            Self::DiagramOrLogs => "either `hide ring` or `show diagram`: each replaces the ring",
+            Self::WatchesDiagram => {
+                "a script without `show diagram`: remove that item to use buttons or goals"
+            }
         }
     }
 }

@@ -26,6 +26,8 @@ pub enum LineWarning {
     SharesMargin,
     /// A step of the log view shows `values` or `client`, which only the ring draws.
     NeedsRing,
+    /// `show diagram` has no effect, because the script has more than [`Script::MAX_DIAGRAM_STEPS`] steps.
+    LongDiagram,
 }
 
 impl Runner {
@@ -112,6 +114,14 @@ impl Script {
             warnings.push((index, LineWarning::IgnoresAsk));
         }
         warnings.extend(show_mistakes::warnings(&self.lines));
+        if let Some(index) = self.lines.iter().position(Line::shows_diagram)
+            && let Ok(mut world) = self.world()
+        {
+            let mut runner = Runner::new(self);
+            if (0..Script::MAX_DIAGRAM_STEPS).all(|_| runner.advance(&mut world) == Ok(true)) {
+                warnings.push((index, LineWarning::LongDiagram));
+            }
+        }
         warnings
     }
 }

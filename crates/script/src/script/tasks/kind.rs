@@ -45,6 +45,13 @@ impl Script {
         self.kind() != ScriptKind::PlainRun
     }
 
+    /// Returns whether the script hides a part of the picture, or replaces it with the time view.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn changes_picture(&self) -> bool {
+        !Concept::hidden_in(&self.lines).is_empty() || self.lines.iter().any(Line::shows_diagram)
+    }
+
     /// Returns whether the script has notes, questions or prompts.
     #[doc(hidden)]
     #[must_use]

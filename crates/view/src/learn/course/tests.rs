@@ -137,7 +137,7 @@ fn counts_progress_of_earlier_releases() {
         status(&format!("first-election elect-s3*2 {lab} figure-8@4-1-0 timing~2~01101 elected~1~0"));
     let finished = steps().into_iter().filter(|step| status.is_finished(*step)).map(Step::name);
     assert_eq!(finished.collect::<Vec<_>>(), ["first-election", "questions-timing", "write-raft"]);
-    assert!(status.is_finished(CHAPTERS[0].optional()[1]), "elect-s3");
+    assert!(status.is_finished(CHAPTERS[0].optional()[2]), "elect-s3");
     assert_eq!(next(&status), "figure-8");
     assert_eq!(status.minutes_left(&CHAPTERS[0].steps()), 3 + 4 + 8);
 }

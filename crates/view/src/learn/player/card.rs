@@ -62,7 +62,8 @@ impl Player {
             content,
             recovers: self.mode.end == End::HeldThenRecovered
                 && self.solution_of().is_none()
-                && self.mistake_of().is_none(),
+                && self.mistake_of().is_none()
+                && !self.script_player.lines().iter().any(Line::shows_diagram),
             lesson: self.lesson(),
             mistake_of: self.mistake_of().map(|end| end.lesson),
             // `shown_step` adds the lines, since they depend on the displayed moment.

@@ -2,7 +2,8 @@
 
 use raftglass_raft::{Index, ServerId};
 use raftglass_sim::{
-    Gist, LossReason, MessageId, MessageSummary, Micros, Notification, NotificationKind, Violation,
+    Armed, Gist, LossReason, MessageId, MessageSummary, Micros, Notification, NotificationKind, Server,
+    Violation,
 };
 use std::collections::VecDeque;
 
@@ -45,21 +46,41 @@ pub struct Arrow {
     /// The planned time of arrival.
     pub arrives: Micros,
     pub end: End,
-    /// Whether the message is a heartbeat or the reply to one, which can be hidden.
+    /// Whether the message is a heartbeat or the reply to one.
     pub routine: bool,
+    /// Whether the message is a reply that only confirms a heartbeat, or repeats the refusal in its sender's lane.
+    pub is_implied: bool,
+    /// Whether the receiver was stopped when the message was sent.
+    pub is_futile: bool,
 }
 
 impl Arrow {
     #[must_use]
     pub fn new(trip: MessageSummary, sent: Micros, event: Option<u64>) -> Arrow {
         let routine = trip.gist == Gist::Heartbeat;
-        Arrow { trip, sent, event, arrives: trip.arrives, end: End::Flying, routine }
+        Arrow {
+            trip,
+            sent,
+            event,
+            arrives: trip.arrives,
+            end: End::Flying,
+            routine,
+            is_implied: false,
+            is_futile: false,
+        }
     }
 
     /// Returns the message's planned latency.
     #[must_use]
     pub fn planned(&self) -> Micros {
         self.arrives.since(self.sent)
+    }
+
+    /// Returns whether the arrow tells anything that the lanes do not.
+    #[must_use]
+    pub fn is_notable(&self) -> bool {
+        let is_received = matches!(self.end, End::Received { .. });
+        !self.is_implied && (!self.is_futile || is_received)
     }
 
     #[must_use]
@@ -77,6 +98,48 @@ impl Arrow {
     }
 }
 
+/// An election timer, from its start to its expiry or reset.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Countdown {
+    pub server: ServerId,
+    pub since: Micros,
+    pub fires: Micros,
+    /// The time from which it is drawn. A timer that was frozen has run for a while before.
+    pub seen: Micros,
+    /// Whether the action `timer` chose its duration.
+    pub is_set: bool,
+    pub end: CountdownEnd,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum CountdownEnd {
+    Running,
+    Expired,
+    /// It was replaced or stopped at this time.
+    Reset(Micros),
+}
+
+impl Countdown {
+    /// Scripts use longer timers to keep a server from timing out.
+    const MAX_LENGTH: Micros = Micros::from_millis(10_000);
+
+    /// Returns a server's election timer, unless that stands still or is too long to matter.
+    pub(super) fn of(server: &Server, seen: Micros) -> Option<Countdown> {
+        let Armed { since, fires, .. } = server.election_timer()?;
+        if server.frozen().is_some() || server.paused() || fires.since(since) > Countdown::MAX_LENGTH {
+            return None;
+        }
+        Some(Countdown {
+            server: server.id(),
+            since,
+            fires,
+            seen: seen.max(since),
+            is_set: false,
+            end: CountdownEnd::Running,
+        })
+    }
+}
+
 /// The kind of event that an icon on a server's lane in the space-time diagram represents.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum MarkKind {
@@ -85,46 +148,29 @@ pub enum MarkKind {
     Crash,
     /// A server restarted from its disk.
     Restart,
+    /// The crown of a leader. A chart has no such marks, since its lanes show the roles.
     Elected,
     /// An election timeout elapsed.
     TimedOut,
     Granted,
     Refused,
-    /// A leader or candidate stepped down, because of a newer term or for lack of a majority.
-    Deposed,
     /// A server was disconnected from the network, or an action edited, wiped, repaired, filled or freed its
     /// disk. Both use the same icon.
     CutOff,
     Connected,
     /// An action that is not shown on one server's lane, such as a partition or a held message.
     Done,
-    /// A client's command was appended to the log.
-    Proposed,
+    /// A server appended entries to its log.
+    Stored,
     Commit,
     Durable,
-    /// A leader's heartbeat timer fired.
-    Beat,
 }
 
 impl MarkKind {
-    /// All kinds, most important first.
-    pub const ALL: [MarkKind; 15] = [
-        MarkKind::Violation,
-        MarkKind::Crash,
-        MarkKind::Restart,
-        MarkKind::Elected,
-        MarkKind::TimedOut,
-        MarkKind::Granted,
-        MarkKind::Refused,
-        MarkKind::Deposed,
-        MarkKind::CutOff,
-        MarkKind::Connected,
-        MarkKind::Done,
-        MarkKind::Proposed,
-        MarkKind::Commit,
-        MarkKind::Durable,
-        MarkKind::Beat,
-    ];
+    /// Returns whether the icon stands inside a server's lane, and not beside it or across all lanes.
+    pub(super) fn is_in_lane(self) -> bool {
+        !matches!(self, MarkKind::Violation | MarkKind::TimedOut | MarkKind::Done | MarkKind::Durable)
+    }
 }
 
 /// An icon in the space-time diagram for an event other than a message, such as a crash or a commit.
@@ -138,8 +184,10 @@ pub struct Mark {
     /// The server whose lane has the mark; `None` for the whole cluster.
     pub server: Option<ServerId>,
     pub sign: MarkKind,
-    /// The new commit index if the mark is for a commit, otherwise `None`.
+    /// The last index that was stored or committed; `None` for other marks.
     pub index: Option<Index>,
+    /// The text that replaces `index` in the entry's cell.
+    pub label: Option<String>,
     pub subject: MarkSubject,
 }
 
@@ -153,6 +201,7 @@ impl Mark {
             server,
             sign: kind,
             index: None,
+            label: None,
             subject: MarkSubject::Notification(what.clone()),
         }
     }
@@ -176,6 +225,8 @@ pub struct Chart {
     /// The marks (icons for events other than messages), oldest first.
     pub(super) marks: VecDeque<Mark>,
     pub(super) violations: Vec<Mark>,
+    /// The election timers, oldest first. They have no notifications, so the panel has only the running ones.
+    pub(super) timers: Vec<Countdown>,
     /// Start of the time range `from..=to` in which the chart is complete.
     pub from: Micros,
     pub to: Micros,

@@ -1,10 +1,11 @@
 //! Builds a chart (lanes, arrows, marks) from the simulator's notifications.
 
-use super::chart::{Arrow, Chart, End, Lane, Mark, MarkKind, MarkSubject, State, Stretch};
+use super::chart::{Arrow, Chart, Countdown, End, Lane, Mark, MarkKind, MarkSubject, State, Stretch};
 use crate::timeline::{HeartbeatDetector, role_change, standing};
-use raftglass_raft::{Decision, ServerId, Term, Timer};
+use raftglass_raft::{Decision, Kind, ServerId, Term};
 use raftglass_sim::{
-    Action, InFlight, Journal, MessageSummary, Micros, Notification, NotificationKind, Server, World,
+    Action, ClientStep, Gist, InFlight, Journal, MessageSummary, Micros, Notification, NotificationKind,
+    Server, World,
 };
 use std::collections::VecDeque;
 
@@ -19,6 +20,8 @@ pub struct ChartBuilder {
     /// Sequence number of the last notification added to the chart.
     last_number: u64,
     heartbeats: HeartbeatDetector,
+    /// Whether the message that was delivered last is a request.
+    has_request: bool,
 }
 
 impl ChartBuilder {
@@ -54,11 +57,12 @@ impl ChartBuilder {
             arrows: VecDeque::new(),
             marks: VecDeque::new(),
             violations: Vec::new(),
+            timers: Vec::new(),
             from: now,
             to: now,
             max_latency: Micros::ZERO,
         };
-        ChartBuilder { chart, last_number: 0, heartbeats: HeartbeatDetector::default() }
+        ChartBuilder { chart, last_number: 0, heartbeats: HeartbeatDetector::default(), has_request: false }
     }
 
     /// Adds an icon to the lane of `server` that flags `notification` as a violation of Raft.
@@ -69,6 +73,10 @@ impl ChartBuilder {
     #[must_use]
     pub fn chart(&self) -> &Chart {
         &self.chart
+    }
+
+    pub(super) fn into_chart(self) -> Chart {
+        self.chart
     }
 
     /// Returns the sequence number of the last notification added to the chart.
@@ -93,6 +101,10 @@ impl ChartBuilder {
         if complete {
             self.chart.to = self.chart.to.max(until.min(head.now()));
         }
+        self.chart.timers.clear();
+        if self.chart.to == head.now() {
+            self.chart.timers.extend(head.servers().filter_map(|server| Countdown::of(server, Micros::ZERO)));
+        }
         self.chart.trim();
         self.add_violations(head) || before != (self.last_number, self.chart.to)
     }
@@ -100,15 +112,19 @@ impl ChartBuilder {
     /// Updates the chart with the next notification, such as a sent message or a crash.
     pub fn fold(&mut self, notification: &Notification) {
         let routine = self.heartbeats.hear(notification);
-        let transition = role_change(&notification.what);
         let at = notification.at;
-        let before = transition.and_then(|(server, state, term)| self.set_state(server, at, state, term));
+        if let Some((server, state, term)) = role_change(&notification.what) {
+            self.set_state(server, at, state, term);
+        }
         match &notification.what {
             NotificationKind::Sent(trip) => self.start_arrow(notification, trip, routine),
-            NotificationKind::Delivered(trip) => self.end_arrow(at, trip, End::Received { at }),
+            NotificationKind::Delivered(trip) => {
+                self.has_request = trip.kind.is_request();
+                self.end_arrow(at, trip, End::Received { at });
+            }
             NotificationKind::Lost { trip, why } => self.end_arrow(at, trip, End::Lost { at, why: *why }),
             NotificationKind::Decided { server, decision } => {
-                self.mark_decision(notification, *server, decision, before)
+                self.mark_decision(notification, *server, decision)
             }
             _ => self.mark_other(notification),
         }
@@ -126,6 +142,7 @@ impl ChartBuilder {
             server: Some(violation.server),
             sign: MarkKind::Violation,
             index: None,
+            label: None,
             subject: MarkSubject::Violation(*violation),
         }));
         !found.is_empty()
@@ -153,6 +170,14 @@ impl ChartBuilder {
     fn start_arrow(&mut self, notification: &Notification, trip: &MessageSummary, routine: bool) {
         let mut arrow = Arrow::new(*trip, notification.at, Some(notification.event));
         arrow.routine |= routine;
+        if let Some(receiver) = self.chart.stretch(trip.to, notification.at) {
+            let refuses_vote = trip.gist == Gist::Refuses
+                && matches!(trip.kind, Kind::RequestVoteReply | Kind::PreVoteReply);
+            let confirms = arrow.routine && !trip.kind.is_request();
+            // A newer term changes the receiver, so its cause must be visible.
+            arrow.is_implied = (refuses_vote || confirms) && trip.term <= receiver.term;
+            arrow.is_futile = receiver.state == State::Stopped;
+        }
         self.chart.max_latency = self.chart.max_latency.max(arrow.planned());
         self.chart.arrows.push_back(arrow);
     }
@@ -164,24 +189,13 @@ impl ChartBuilder {
         self.chart.max_latency = self.chart.max_latency.max(duration);
     }
 
-    fn mark_decision(
-        &mut self,
-        notification: &Notification,
-        server: ServerId,
-        decision: &Decision,
-        before: Option<State>,
-    ) {
-        let was_follower = before == Some(State::Follower);
-        let was_leader_or_candidate = matches!(before, Some(State::Leader | State::Candidate));
+    fn mark_decision(&mut self, notification: &Notification, server: ServerId, decision: &Decision) {
         let (kind, index) = match decision {
             Decision::Campaign { .. } | Decision::AskBeforeCampaign { .. } => (MarkKind::TimedOut, None),
             Decision::GrantVote { .. } | Decision::GrantPreVote { .. } => (MarkKind::Granted, None),
             Decision::RefuseVote { .. } => (MarkKind::Refused, None),
-            Decision::BecomeLeader { .. } => (MarkKind::Elected, None),
-            Decision::AdoptTerm { .. } if was_leader_or_candidate => (MarkKind::Deposed, None),
-            Decision::AcceptLeader { .. } | Decision::LoseQuorum { .. } if !was_follower => {
-                (MarkKind::Deposed, None)
-            }
+            Decision::RefuseStaleTerm { .. } if self.has_request => (MarkKind::Refused, None),
+            Decision::AcceptEntries { matched, new_entries: 1.., .. } => (MarkKind::Stored, Some(*matched)),
             Decision::Commit { to, .. } | Decision::FollowCommit { to, .. } => (MarkKind::Commit, Some(*to)),
             _ => return,
         };
@@ -193,9 +207,12 @@ impl ChartBuilder {
             self.apply_hold(action, notification.at);
         }
         let (server, kind) = match &notification.what {
-            NotificationKind::Fired { server, timer: Timer::Heartbeat } => (Some(*server), MarkKind::Beat),
             NotificationKind::Durable { server, .. } => (Some(*server), MarkKind::Durable),
-            NotificationKind::Proposed { server, .. } => (Some(*server), MarkKind::Proposed),
+            NotificationKind::Proposed { server, entry, .. }
+            | NotificationKind::Client { step: ClientStep::Taken { server, entry }, .. } => {
+                let mark = Mark::new(notification, Some(*server), MarkKind::Stored);
+                return self.chart.marks.push_back(Mark { index: Some(entry.index), ..mark });
+            }
             NotificationKind::Crashed { server }
             | NotificationKind::DiskFull { server }
             | NotificationKind::DiskFailed { server }
@@ -213,17 +230,15 @@ impl ChartBuilder {
         self.chart.marks.push_back(Mark::new(notification, server, kind));
     }
 
-    /// Records a server's role from `at` on, and its term if given. Returns the previous role, or `None` for
-    /// an unknown server.
-    fn set_state(&mut self, server: ServerId, at: Micros, state: State, term: Option<Term>) -> Option<State> {
-        let lane = self.chart.lanes.get_mut(server.position())?;
-        let last = lane.stretches.back_mut()?;
-        let before = *last;
-        let now = Stretch { from: at, state, term: term.unwrap_or(before.term) };
-        if (now.state, now.term) == (before.state, before.term) {
-            return Some(before.state);
+    /// Records a server's role from `at` on, and its term if given.
+    fn set_state(&mut self, server: ServerId, at: Micros, state: State, term: Option<Term>) {
+        let Some(lane) = self.chart.lanes.get_mut(server.position()) else { return };
+        let Some(last) = lane.stretches.back_mut() else { return };
+        let now = Stretch { from: at, state, term: term.unwrap_or(last.term) };
+        if (now.state, now.term) == (last.state, last.term) {
+            return;
         }
-        if before.from == at {
+        if last.from == at {
             *last = now;
         } else {
             lane.stretches.push_back(now);
@@ -231,6 +246,5 @@ impl ChartBuilder {
                 lane.stretches.pop_front();
             }
         }
-        Some(before.state)
     }
 }

@@ -1,7 +1,8 @@
 //! One interface for both zoom levels of the diagram: the chart with each message, and the overview.
 
 use super::chart::{Chart, Key, MarkKind, State};
-use super::draw::{self, state_class};
+use super::draw::{self, MAX_CLEAR_ARROWS, Options};
+use super::draw_lanes::state_class;
 use super::drawing_area::DrawingArea;
 use super::hit_test::{HitTargets, Item, all};
 use super::overview::{Overview, OverviewMark};
@@ -81,15 +82,28 @@ impl<'a> DiagramView<'a> {
         (1..=self.lanes()).filter_map(|number| ServerId::new(u8::try_from(number).ok()?))
     }
 
-    /// Renders the diagram as SVG, highlighting the lane of `selected`.
+    /// Returns the panel's drawing area for a time range and a size in CSS pixels.
     #[must_use]
-    pub fn draw(&self, area: &DrawingArea, hide_heartbeats: bool, selected: Option<ServerId>) -> Drawing {
+    pub fn area(&self, window: Window, width: f64, height: f64) -> DrawingArea {
+        let area = DrawingArea::of_panel(window, width, height, self.lanes());
+        if matches!(self, DiagramView::Near(_)) { area.with_timers() } else { area }
+    }
+
+    /// Renders the diagram as SVG, highlighting the lane of `selected`. See [`VisibleItems::new`] for `shows_all`.
+    #[must_use]
+    pub fn draw(&self, area: &DrawingArea, shows_all: bool, selected: Option<ServerId>) -> Drawing {
         match self {
             DiagramView::Near(chart) => {
-                let visible =
-                    VisibleItems::new(chart, area, (area.window.from, area.window.to), hide_heartbeats);
+                let visible = VisibleItems::new(chart, area, shows_all);
+                let is_crowded = visible.arrows.len() > MAX_CLEAR_ARROWS;
+                let options = Options {
+                    ticks: draw::ticks(area, text::tick),
+                    selected,
+                    is_crowded,
+                    ..Options::default()
+                };
                 Drawing {
-                    svg: draw::content(chart, area, &visible, selected),
+                    svg: draw::content(chart, area, &visible, &options),
                     targets: HitTargets::new(chart, area, &visible),
                     signs: visible.marks.iter().map(|drawn| drawn.what.sign).collect(),
                     loses: visible.arrows.iter().any(|drawn| drawn.what.is_lost()),
@@ -99,7 +113,7 @@ impl<'a> DiagramView<'a> {
                 let marks = overview.marks(area);
                 let mut svg = String::with_capacity(32_768);
                 // Writing to a string never fails.
-                let _ = draw_overview::write(&mut svg, overview, area, &marks, hide_heartbeats, selected);
+                let _ = draw_overview::write(&mut svg, overview, area, &marks, selected);
                 Drawing {
                     loses: svg.contains("dg-traffic lost"),
                     svg,
@@ -122,11 +136,10 @@ impl<'a> DiagramView<'a> {
 
     /// Returns all drawn items, sorted by time.
     #[must_use]
-    pub fn items(&self, area: &DrawingArea, hide_heartbeats: bool) -> Vec<DiagramItem<'a>> {
+    pub fn items(&self, area: &DrawingArea, shows_all: bool) -> Vec<DiagramItem<'a>> {
         match self {
             DiagramView::Near(chart) => {
-                let visible =
-                    VisibleItems::new(chart, area, (area.window.from, area.window.to), hide_heartbeats);
+                let visible = VisibleItems::new(chart, area, shows_all);
                 all(&visible).into_iter().map(DiagramItem::Near).collect()
             }
             DiagramView::Far(overview) => overview.marks(area).into_iter().map(DiagramItem::Far).collect(),

@@ -1,347 +1,287 @@
-//! Renders lanes, arrows and marks as SVG, for the page and the exported file. Style sheets colour them by class.
+//! Renders a chart as SVG, for figures, the panel, its export and traces: the axis, the terms and the arrows, and the
+//! order of all layers.
 
-use super::chart::{Arrow, Chart, End, Lane, MarkKind, State, Stretch};
+use super::chart::{Arrow, Chart, End, MarkKind, State};
+use super::draw_lanes::{self, icon};
+use super::draw_timers;
 use super::drawing_area::{DrawingArea, MessageLine};
 use super::hit_test::Item;
-use super::visible_items::{MergedItem, VisibleItems};
-use crate::common::views::term_colour;
-use raftglass_raft::{Kind, ServerId, Term};
-use raftglass_sim::{Gist, Micros};
+use super::markup::{Bounds, Words, in_term, path, placed, rect, through};
+use super::visible_items::VisibleItems;
+use crate::stage::server_shape::{CROSS, SUSPENDED};
+use raftglass_raft::{ServerId, Term};
+use raftglass_sim::{Gist, MessageId, Micros};
 use raftglass_text::panels::diagram as text;
-use std::fmt::{self, Write as _};
+use std::collections::BTreeMap;
 
-/// The width of a term's label, in CSS pixels.
-const TERM_WIDTH: f64 = 52.0;
-/// The width of a commit index's label, in CSS pixels.
-const INDEX_WIDTH: f64 = 22.0;
-/// Axis labels closer to an edge than this many CSS pixels are aligned inward, so that they are not clipped.
-const AXIS_LABEL_MARGIN: f64 = 28.0;
-/// Distance between the repeated term labels on a leader's bar, in CSS pixels.
-const TERM_LABEL_SPACING: f64 = 320.0;
-/// The width of the crown icon in a leader's bar, in CSS pixels.
-const CROWN_WIDTH: f64 = 22.0;
-/// CSS classes of arrows, in drawing order. The arrowheads of a class share one path.
-const ARROW_CLASSES: [&str; 6] =
-    ["heartbeat asks", "heartbeat answers", "append answers", "append asks", "vote answers", "vote asks"];
+/// The style sheet of the drawing, which the site also serves.
+pub(crate) const STYLE: &str = include_str!("diagram.css");
 
-/// Renders the content of the diagram's `<svg>`: time axis, lanes, arrows and marks. The lane of `selected`
-/// is highlighted.
-#[must_use]
-pub fn content(
-    chart: &Chart,
-    area: &DrawingArea,
-    visible: &VisibleItems,
-    selected: Option<ServerId>,
-) -> String {
-    content_with(chart, area, visible, selected, text::tick)
+/// The number of arrows above which they would hide the lanes, and are faded.
+pub(super) const MAX_CLEAR_ARROWS: usize = 60;
+
+/// The choices in which figures, the panel and traces differ.
+#[derive(Clone, Debug, Default)]
+pub struct Options {
+    /// The times on the axis with their labels, which may be empty.
+    pub ticks: Vec<(Micros, String)>,
+    /// The server whose row is highlighted.
+    pub selected: Option<ServerId>,
+    /// The messages that are thickened, while all others are faded.
+    pub shown: Vec<MessageId>,
+    /// Whether all arrows are faded, and expired timers have no numbers.
+    pub is_crowded: bool,
+    /// Whether the window stays in place. Labels of earlier periods then move to its left edge.
+    pub is_fixed: bool,
+    pub hides_terms: bool,
+    pub running_timers: RunningTimers,
 }
 
-/// Renders the content of the diagram's `<svg>`, as [`content`] does, but formats the times on the axis with
-/// `label`.
-#[must_use]
-pub fn content_with(
-    chart: &Chart,
-    area: &DrawingArea,
-    visible: &VisibleItems,
-    selected: Option<ServerId>,
-    label: impl Fn(Micros) -> String,
-) -> String {
-    let mut svg = String::with_capacity(32_768);
-    // Writing to a string never fails.
-    let _ = write_axis(&mut svg, area, label);
-    let _ = write_content(&mut svg, chart, area, visible, selected);
-    svg
+/// The way in which a running timer is drawn.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum RunningTimers {
+    /// Up to its expiry, with its duration if that is within the window.
+    #[default]
+    Ahead,
+    /// Up to its expiry, always with its duration.
+    Numbered,
+    /// Only up to the present, because the run ends there.
+    Cut,
 }
 
-fn write_content(
-    svg: &mut String,
-    chart: &Chart,
-    area: &DrawingArea,
-    visible: &VisibleItems,
-    selected: Option<ServerId>,
-) -> fmt::Result {
-    for lane in &chart.lanes {
-        write_highlight(svg, area, lane.server, selected)?;
-        write!(svg, "<path class=\"dg-base\" d=\"M0 {:.1}H{:.0}\"/>", area.y(lane.server), area.width)?;
+/// A chart with everything that its parts need to be drawn.
+#[derive(Clone, Copy)]
+pub(super) struct Canvas<'a> {
+    pub chart: &'a Chart,
+    pub area: &'a DrawingArea,
+    pub visible: &'a VisibleItems<'a>,
+    pub options: &'a Options,
+}
+
+/// The labels between the lanes. Each is left out if it would cover an earlier one.
+#[derive(Default)]
+pub(super) struct Labels {
+    taken: Vec<Bounds>,
+    svg: String,
+}
+
+impl Labels {
+    pub fn add(&mut self, bounds: Bounds, svg: &str) -> bool {
+        let is_free = !self.taken.iter().any(|taken| taken.overlaps(&bounds));
+        if is_free {
+            self.taken.push(bounds);
+            self.svg += svg;
+        }
+        is_free
     }
-    write_arrows(svg, chart, area, visible)?;
-    for lane in &chart.lanes {
-        write_lane(svg, chart, area, lane)?;
-    }
-    write_marks(svg, chart, area, visible)
 }
 
-pub(super) fn write_axis(
-    svg: &mut String,
-    area: &DrawingArea,
-    label: impl Fn(Micros) -> String,
-) -> fmt::Result {
-    let bottom = area.bottom();
-    svg.push_str("<g class=\"dg-scale\">");
-    for at in area.window.scale(area.width) {
-        let x = area.x(at).round();
-        let anchor = match x {
-            x if x < AXIS_LABEL_MARGIN => " text-anchor=\"start\"",
-            x if x > area.width - AXIS_LABEL_MARGIN => " text-anchor=\"end\"",
-            _ => "",
+/// Renders the content of the diagram's `<svg>`. Nothing but running timers lies beyond the chart's end.
+#[must_use]
+pub fn content(chart: &Chart, area: &DrawingArea, visible: &VisibleItems, options: &Options) -> String {
+    let canvas = Canvas { chart, area, visible, options };
+    let mut labels = Labels::default();
+    let timers = draw_timers::timers(canvas, &mut labels);
+    let arrows = canvas.arrows(&mut labels);
+    let (bands, signs) = (draw_lanes::bands(canvas), draw_lanes::signs(canvas));
+    // The second copy of the lanes lets the arrows only shimmer through, so that the words stay legible.
+    format!(
+        "{}{}{timers}{}{bands}<g class=\"dg-arrows\">{arrows}</g><g class=\"dg-veil\">{bands}</g>{signs}{}",
+        highlight(area, options.selected),
+        axis(area, &options.ticks),
+        canvas.terms(),
+        labels.svg
+    )
+}
+
+/// Returns the ticks of an axis without folds, whose times are formatted with `label`.
+pub fn ticks(area: &DrawingArea, label: impl Fn(Micros) -> String) -> Vec<(Micros, String)> {
+    area.window.scale(area.width).into_iter().map(|at| (at, label(at))).collect()
+}
+
+pub(super) fn axis(area: &DrawingArea, ticks: &[(Micros, String)]) -> String {
+    let (bottom, size) = (area.bottom(), area.sizes.small());
+    let mut lines = format!("M{:.1} {bottom:.1}H{:.1}", area.sizes.left, area.right());
+    let (mut grid, mut numbers) = (String::new(), String::new());
+    for (at, label) in ticks {
+        let x = area.x(*at).round() + 0.5;
+        grid += &format!("M{x} {:.1}V{bottom:.1}", area.top());
+        lines += &format!("M{x} {bottom:.1}v5");
+        if !label.is_empty() {
+            let words = Words::plain(label);
+            let half = words.width(size) / 2.0 + 2.0;
+            let point = (x.min(area.width - half).max(half), bottom + area.sizes.label.max(13.0));
+            numbers += &words.at("dg-soft dg-middle", point, size);
+        }
+    }
+    format!("<g class=\"dg-scale\">{}{}{numbers}</g>", path("dg-grid", &grid), path("dg-axis", &lines))
+}
+
+/// Renders a rectangle that highlights the row of the selected server.
+pub(super) fn highlight(area: &DrawingArea, selected: Option<ServerId>) -> String {
+    let Some(server) = selected else { return String::new() };
+    let top = area.top() + area.lane() * server.position() as f64;
+    rect("dg-chosen", (0.0, area.width), (top, area.lane()), 0.0)
+}
+
+impl Canvas<'_> {
+    /// Renders the strip of terms, as in the paper's Figure 5. A term ends once any server has a later one.
+    fn terms(&self) -> String {
+        if self.area.sizes.strip == 0.0 || self.options.hides_terms {
+            return String::new();
+        }
+        // The time at which each term began, and that at which it got a leader.
+        let mut terms: BTreeMap<Term, (Micros, Option<Micros>)> = BTreeMap::new();
+        for stretch in self.chart.lanes.iter().flat_map(|lane| &lane.stretches) {
+            let (from, won) = terms.entry(stretch.term).or_insert((stretch.from, None));
+            *from = stretch.from.min(*from);
+            if stretch.state == State::Leader {
+                *won = Some(won.map_or(stretch.from, |won| won.min(stretch.from)));
+            }
+        }
+        let (mut svg, mut next) = (String::new(), None);
+        for (term, (from, won)) in terms.into_iter().rev().filter(|(term, _)| *term > Term::ZERO) {
+            svg += &self.term(term, from, won, next);
+            next = Some(next.map_or(from, |next: Micros| next.min(from)));
+        }
+        format!("<g class=\"dg-terms\">{svg}</g>")
+    }
+
+    fn term(&self, term: Term, from: Micros, won: Option<Micros>, end: Option<Micros>) -> String {
+        let (area, height) = (self.area, self.area.sizes.strip);
+        let left = area.visible_x(from);
+        let right = end.map_or(area.visible_x(self.chart.to), |end| area.visible_x(end) - 4.0);
+        if right <= left {
+            return String::new();
+        }
+        let led = won.map_or(right, |won| area.visible_x(won).min(right));
+        let mut svg = String::new();
+        if led > left {
+            svg += &rect("dg-runs", (left + 1.0, right.min(led + 6.0) - 1.0), (3.0, height - 2.0), 4.0);
+        }
+        svg += &rect("dg-leads", (led, right), (2.0, height), 4.0);
+        let (name, number) = (text::term(term), term.to_string());
+        let mut forms = vec![Words::bold(&name), Words::bold(&number)];
+        let is_whole = self.options.is_fixed || from > area.window.from || area.window.from == Micros::ZERO;
+        match (won, end) {
+            // The chart may lack the beginning of this term, and its label would jump with each redraw.
+            _ if !is_whole => {}
+            (Some(_), _) if led < right => {
+                svg += &self.centred(&[Words::plain(text::ELECTION)], "dg-in-term", (left, led));
+                svg += &self.centred(&forms, "dg-on-term", (led, right));
+            }
+            (won, end) => {
+                let describe = if end.is_some() { text::without_leader } else { text::in_election };
+                if won.is_none() {
+                    forms.splice(..0, [&name, &number].map(|name| Words::new(describe(name), name)));
+                }
+                svg += &self.centred(&forms, "dg-in-term", (left, right));
+            }
+        }
+        in_term("dg-term", term, &svg)
+    }
+
+    /// Renders the first form that fits into the widest part of the strip between `left`, the folds and `right`.
+    fn centred(&self, forms: &[Words], class: &str, (left, right): (f64, f64)) -> String {
+        let (area, size) = (self.area, self.area.sizes.label);
+        let folds = area.folds.iter().flat_map(|fold| [area.x(fold.from), area.x(fold.to)]);
+        let edges: Vec<f64> =
+            [left].into_iter().chain(folds.map(|x| x.min(right).max(left))).chain([right]).collect();
+        let parts = edges.chunks(2).map(|part| (part[1] - part[0], part[0].midpoint(part[1])));
+        let (room, x) = parts.max_by(|one, other| one.0.total_cmp(&other.0)).unwrap_or_default();
+        let point = (x, 2.0 + area.sizes.strip / 2.0);
+        let words = Words::fitting(forms, size, room - 6.0);
+        words.map(|words| words.at(&format!("dg-middle {class}"), point, size)).unwrap_or_default()
+    }
+
+    fn arrows(&self, labels: &mut Labels) -> String {
+        let fades = self.options.is_crowded || !self.options.shown.is_empty();
+        let (mut others, mut shown) = (String::new(), String::new());
+        for arrow in self.visible.arrows.iter().map(|drawn| drawn.what) {
+            if self.options.shown.contains(&arrow.trip.id) {
+                shown += &self.arrow(arrow, true);
+                self.add_delay(arrow, labels);
+            } else {
+                others += &self.arrow(arrow, false);
+            }
+        }
+        format!("<g class=\"{}\">{others}</g>{shown}", if fades { "dg-faded" } else { "dg-clear" })
+    }
+
+    fn arrow(&self, arrow: &Arrow, is_shown: bool) -> String {
+        let (trip, pen) = (arrow.trip, self.area.sizes.pen());
+        let (width, head) = match trip.gist {
+            _ if is_shown => (1.5, 6.5),
+            _ if arrow.routine => (0.5, 3.8),
+            Gist::Asks | Gist::Heartbeat => (1.0, 5.0),
+            Gist::Agrees | Gist::Refuses => (0.8, 5.0),
         };
-        write!(svg, "<path d=\"M{x}.5 0V{}\"/>", bottom + 4.0)?;
-        write!(svg, "<text x=\"{x}\" y=\"{}\"{anchor}>{}</text>", bottom + 18.0, label(at))?;
-    }
-    svg.push_str("</g>");
-    Ok(())
-}
-
-/// Writes a rectangle that highlights the server's lane, if the server is selected.
-pub(super) fn write_highlight(
-    svg: &mut String,
-    area: &DrawingArea,
-    server: ServerId,
-    selected: Option<ServerId>,
-) -> fmt::Result {
-    if selected != Some(server) {
-        return Ok(());
-    }
-    let (y, width, height) = (area.y(server) - area.lane() / 2.0, area.width, area.lane());
-    write!(
-        svg,
-        "<rect class=\"dg-chosen\" x=\"0\" y=\"{y:.1}\" width=\"{width:.0}\" height=\"{height:.1}\"/>"
-    )
-}
-
-/// Returns the visible stretches (periods of constant role and term) of a server's lane, each with its left
-/// and right x in CSS pixels.
-fn visible_stretches<'a>(
-    chart: &'a Chart,
-    area: &'a DrawingArea,
-    lane: &'a Lane,
-) -> impl Iterator<Item = (&'a Stretch, f64, f64)> {
-    let first = lane.stretches.partition_point(|stretch| stretch.from <= area.window.from).saturating_sub(1);
-    let begins = lane.stretches.iter().skip(first);
-    let ends = lane.stretches.iter().skip(first + 1).map(|next| next.from).chain([chart.to]);
-    begins
-        .zip(ends)
-        .take_while(|(stretch, _)| stretch.from <= area.window.to)
-        .map(|(stretch, end)| (stretch, area.x(stretch.from).max(-20.0), area.x(end).min(area.width + 20.0)))
-        .filter(|(_, from, to)| to > from)
-}
-
-fn write_lane(svg: &mut String, chart: &Chart, area: &DrawingArea, lane: &Lane) -> fmt::Result {
-    let y = area.y(lane.server);
-    let mut before: Option<Term> = None;
-    write!(svg, "<g class=\"dg-lane\" data-lane=\"{}\">", lane.server)?;
-    for (stretch, from, to) in visible_stretches(chart, area, lane) {
-        let Stretch { state, term, .. } = *stretch;
-        let class = state_class(state);
-        write!(svg, "<g class=\"{class} term-{}\">", term_colour(term))?;
-        let width = (to - from).max(0.5);
-        match state {
-            State::Leader | State::Candidate => {
-                let inset = if state == State::Candidate { 1.0 } else { 0.0 };
-                let (top, height) = (y - DrawingArea::BAR + inset, 2.0 * (DrawingArea::BAR - inset));
-                write!(
-                    svg,
-                    "<rect x=\"{from:.1}\" y=\"{top:.1}\" width=\"{width:.1}\" height=\"{height}\" rx=\"3\"/>"
-                )?;
+        let line = self.area.line(arrow, self.chart.to);
+        let (dx, dy) = (line.to.0 - line.from.0, line.to.1 - line.from.1);
+        let (length, head) = (dx.hypot(dy), head * pen);
+        let (tip, line_end) = match arrow.end {
+            End::Lost { .. } => (placed(line.to, pen * 0.7, &path("dg-lost", CROSS)), line.to),
+            End::Held { .. } => (placed(line.to, pen * 0.7, &path("dg-held", SUSPENDED)), line.to),
+            _ if length < head / 2.0 => (String::new(), line.to),
+            _ => {
+                let (x, y) = line.at(1.0 - head / length);
+                let (across, down) = (dy / length * head * 0.42, dx / length * head * 0.42);
+                let corners = [line.to, (x - across, y + down), (x + across, y - down)];
+                (path("dg-tip", &through(corners)), line.at((1.0 - 0.8 * head / length).max(0.0)))
             }
-            State::Follower | State::Stopped => write!(svg, "<path d=\"M{from:.1} {y:.1}H{to:.1}\"/>")?,
-        }
-        // A leader's bar repeats its term. Other stretches have a label where the term begins.
-        let is_new = before != Some(term) && area.x(stretch.from) >= 0.0;
-        match state {
-            _ if term == Term::ZERO => {}
-            State::Leader => write_leader_terms(svg, area, stretch, (from, to), y)?,
-            State::Candidate | State::Follower if is_new && to - from >= TERM_WIDTH => {
-                let (right, up) =
-                    if state == State::Candidate { (8.0, DrawingArea::BAR + 4.0) } else { (2.0, 7.0) };
-                write!(
-                    svg,
-                    "<text x=\"{:.1}\" y=\"{:.1}\">{}</text>",
-                    from + right,
-                    y - up,
-                    text::term(term)
-                )?;
-            }
-            _ => {}
-        }
-        before = Some(term);
-        svg.push_str("</g>");
+        };
+        let end = match arrow.end {
+            End::Flying => "flying",
+            End::Held { .. } => "held",
+            End::Received { .. } => "received",
+            End::Lost { .. } => "lost",
+        };
+        let dashes = if trip.kind.is_request() {
+            String::new()
+        } else {
+            format!(" stroke-dasharray=\"{:.1}\"", 2.0 * pen)
+        };
+        let line = format!(
+            "<path class=\"dg-arrow\" data-kind=\"{}\" data-id=\"{}\" data-end=\"{end}\" data-from=\"{}\" data-to=\"{}\" \
+             stroke-width=\"{:.1}\"{dashes} d=\"{}\"/>{tip}",
+            trip.kind.name(),
+            trip.id.0,
+            trip.from,
+            trip.to,
+            width * pen,
+            through([line.from, line_end])
+        );
+        in_term("dg-message", trip.term, &line)
     }
-    svg.push_str("</g>");
-    Ok(())
-}
 
-/// Repeats the term along a leader's bar, so that it is visible at any scroll position.
-pub(super) fn write_leader_terms(
-    svg: &mut String,
-    area: &DrawingArea,
-    stretch: &Stretch,
-    (from, to): (f64, f64),
-    y: f64,
-) -> fmt::Result {
-    let begins = area.x(stretch.from);
-    // The first visible label.
-    let mut x = begins + ((from - begins) / TERM_LABEL_SPACING).floor() * TERM_LABEL_SPACING + CROWN_WIDTH;
-    while x + TERM_WIDTH <= to {
-        if x >= from {
-            write!(svg, "<text x=\"{x:.1}\" y=\"{:.1}\">{}</text>", y + 4.0, text::term(stretch.term))?;
-        }
-        x += TERM_LABEL_SPACING;
-    }
-    Ok(())
-}
-
-pub(super) fn state_class(state: State) -> &'static str {
-    match state {
-        State::Follower => "dg-follows",
-        State::Candidate => "dg-runs",
-        State::Leader => "dg-leads",
-        State::Stopped => "dg-stands",
+    /// Writes the time that a delivered message took into the free gap between lanes that is nearest to its receiver.
+    fn add_delay(&self, arrow: &Arrow, labels: &mut Labels) {
+        let End::Received { at } = arrow.end else { return };
+        let (way, size) = (self.area.way(arrow), self.area.sizes.small());
+        let number = text::millis(at.since(arrow.sent));
+        let words = Words::new(text::with_unit(&number), number);
+        let half = words.frame((0.0, 0.0), size).right;
+        let gaps = arrow.trip.from.position().abs_diff(arrow.trip.to.position());
+        (0..gaps).any(|skipped| {
+            let (x, y) = way.at(self.area.share_in_gap(&way, skipped));
+            let point = (x.min(self.area.right() - half).max(self.area.sizes.left + half), y);
+            labels.add(
+                words.frame(point, size),
+                &in_term("dg-delay", arrow.trip.term, &words.framed("dg-frame-in-term", point, size)),
+            )
+        });
     }
 }
 
-/// Returns the CSS class of a message's arrow, by message type and by request or reply.
-fn arrow_class(arrow: &Arrow) -> &'static str {
-    let is_request = arrow.trip.kind.is_request();
-    let number = match arrow.trip.kind {
-        Kind::RequestVote | Kind::PreVote | Kind::TimeoutNow => 5,
-        Kind::RequestVoteReply | Kind::PreVoteReply => 4,
-        _ if arrow.routine && is_request => 0,
-        _ if arrow.routine || arrow.trip.kind == Kind::ConfirmTermReply => 1,
-        Kind::AppendEntries | Kind::ConfirmTerm => 3,
-        Kind::AppendEntriesReply | Kind::ConfirmTermReply => 2,
-    };
-    ARROW_CLASSES.get(number).copied().unwrap_or_default()
-}
-
-fn write_arrows(svg: &mut String, chart: &Chart, area: &DrawingArea, visible: &VisibleItems) -> fmt::Result {
-    let mut heads: [String; ARROW_CLASSES.len()] = Default::default();
-    svg.push_str("<g class=\"dg-arrows\">");
-    for (class_name, heads) in ARROW_CLASSES.into_iter().zip(&mut heads) {
-        for drawn in visible.arrows.iter().filter(|drawn| arrow_class(drawn.what) == class_name) {
-            let line = area.line(drawn.what, chart);
-            write_arrow(svg, drawn.what, drawn.count, class_name, &line)?;
-            write_head(heads, drawn.what, &line)?;
-        }
-    }
-    for (class, heads) in ARROW_CLASSES.iter().zip(heads).filter(|(_, heads)| !heads.is_empty()) {
-        write!(svg, "<path class=\"dg-heads {class}\" d=\"{heads}\"/>")?;
-    }
-    svg.push_str("</g>");
-    Ok(())
-}
-
-fn write_arrow(svg: &mut String, arrow: &Arrow, count: u32, class: &str, line: &MessageLine) -> fmt::Result {
-    let ((x, y), (to_x, to_y)) = (line.from, line.to);
-    let end = match arrow.end {
-        End::Flying => "flying",
-        End::Held { .. } => "held",
-        End::Received { .. } => "received",
-        End::Lost { .. } => "lost",
-    };
-    let refuses = if arrow.trip.gist == Gist::Refuses { " refuses" } else { "" };
-    let many = if count > 1 { " many" } else { "" };
-    write!(
-        svg,
-        "<path class=\"dg-arrow {class}{refuses}{many}\" data-kind=\"{}\" data-id=\"{}\" data-end=\"{end}\" \
-         data-from=\"{}\" data-to=\"{}\" d=\"M{x:.1} {y:.1}L{to_x:.1} {to_y:.1}\"/>",
-        arrow.trip.kind.name(),
-        arrow.trip.id.0,
-        arrow.trip.from,
-        arrow.trip.to
-    )
-}
-
-/// Writes the end of an arrow: a head if the message arrives, a cross if it is lost, a pause sign if it is
-/// held.
-fn write_head(heads: &mut String, arrow: &Arrow, line: &MessageLine) -> fmt::Result {
-    let ((x, y), (to_x, to_y)) = (line.from, line.to);
-    match arrow.end {
-        End::Lost { .. } => write!(heads, "M{:.1} {:.1}l8 8m0 -8l-8 8", to_x - 4.0, to_y - 4.0),
-        End::Held { .. } => write!(heads, "M{:.1} {:.1}v10m4 -10v10", to_x - 2.0, to_y - 5.0),
-        End::Flying | End::Received { .. } => {
-            let length = (to_x - x).hypot(to_y - y).max(0.1);
-            let (ux, uy) = ((to_x - x) / length, (to_y - y) / length);
-            let corner = |side: f64| (to_x - 7.0 * ux - 3.2 * side * uy, to_y - 7.0 * uy + 3.2 * side * ux);
-            let ((left_x, left_y), (right_x, right_y)) = (corner(1.0), corner(-1.0));
-            write!(heads, "M{to_x:.1} {to_y:.1}L{left_x:.1} {left_y:.1}L{right_x:.1} {right_y:.1}Z")
-        }
-    }
-}
-
-fn write_marks(svg: &mut String, chart: &Chart, area: &DrawingArea, visible: &VisibleItems) -> fmt::Result {
-    // Positions of the commit index labels drawn so far. A label must not overlap another one or a term
-    // label.
-    let mut index_labels: Vec<(Option<ServerId>, f64)> = Vec::new();
-    svg.push_str("<g class=\"dg-marks\">");
-    // The most important marks are drawn last, on top.
-    for kind in MarkKind::ALL.into_iter().rev() {
-        for MergedItem { what: mark, .. } in visible.marks.iter().filter(|drawn| drawn.what.sign == kind) {
-            let stretch = mark.server.and_then(|server| chart.stretch(server, mark.at));
-            let term = stretch.map_or(Term::ZERO, |stretch| stretch.term);
-            write_mark_icon(svg, area, kind, mark.at, mark.server, term)?;
-            let Some(index) = mark.index else { continue };
-            let x = area.x(mark.at);
-            let overlaps = |at: f64, width: f64| x - at < width && x - at > -INDEX_WIDTH;
-            let lane = mark.server.and_then(|server| chart.lanes.get(server.position()));
-            let overlaps_term = lane.is_some_and(|lane| {
-                lane.stretches.iter().any(|stretch| overlaps(area.x(stretch.from), TERM_WIDTH + 4.0))
-            });
-            let overlaps_index =
-                index_labels.iter().any(|(server, at)| *server == mark.server && overlaps(*at, INDEX_WIDTH));
-            if !overlaps_term && !overlaps_index {
-                index_labels.push((mark.server, x));
-                let y = mark.server.map_or(0.0, |server| area.y(server)) - 10.0;
-                write!(svg, "<text class=\"dg-index\" x=\"{:.1}\" y=\"{y:.1}\">{index}</text>", x + 4.0)?;
-            }
-        }
-    }
-    svg.push_str("</g>");
-    Ok(())
-}
-
-/// Writes the SVG icon of an event on the lane of `server`, or across all lanes for `None`, in the colour of
-/// `term`.
-pub(super) fn write_mark_icon(
-    svg: &mut String,
-    area: &DrawingArea,
-    kind: MarkKind,
-    at: Micros,
-    server: Option<ServerId>,
-    term: Term,
-) -> fmt::Result {
+/// Renders the icon of an event on the lane of `server`, or across all lanes for `None`.
+pub(super) fn mark(area: &DrawingArea, kind: MarkKind, at: Micros, server: Option<ServerId>) -> String {
     let (x, y) = area.sign(kind, at, server);
-    let ((name, shape), term) = (mark_icon(kind), term_colour(term));
-    if server.is_none() {
-        write!(svg, "<path class=\"dg-everywhere\" d=\"M{x:.1} 12V{:.1}\"/>", area.bottom())?;
-    }
-    write!(
-        svg,
-        "<path class=\"dg-mark {name} term-{term}\" data-mark=\"{name}\" transform=\"translate({x:.1} {y:.1})\" d=\"{shape}\"/>"
-    )
-}
-
-/// Returns the CSS class of an event's icon and its SVG path, centered on the origin.
-pub(super) fn mark_icon(kind: MarkKind) -> (&'static str, &'static str) {
-    match kind {
-        MarkKind::Violation => ("violation", "M0-8 8 0 0 8-8 0ZM0-4V1M0 3V4"),
-        MarkKind::Crash => ("crash", "M-6-6 6 6M6-6-6 6"),
-        MarkKind::Restart => ("restart", "M5-2A5.4 5.4 0 1 0 4.4 3.3M5.8-6.4V-1.6H1"),
-        MarkKind::Elected => ("elected", "M-6 4V-3.5L-3 0 0-5 3 0 6-3.5V4Z"),
-        MarkKind::TimedOut => ("timed-out", "M-5 0A5 5 0 1 1 5 0A5 5 0 1 1-5 0ZM0-3V0L2 1.6"),
-        MarkKind::Granted => {
-            ("granted", "M-5.5 0A5.5 5.5 0 1 1 5.5 0A5.5 5.5 0 1 1-5.5 0ZM-2.6 0.2-0.8 2 2.6-2")
-        }
-        MarkKind::Refused => ("refused", "M-5.5 0A5.5 5.5 0 1 1 5.5 0A5.5 5.5 0 1 1-5.5 0ZM-2-2 2 2M2-2-2 2"),
-        MarkKind::Deposed => ("deposed", "M-4-3 0 2 4-3"),
-        MarkKind::CutOff => ("cut-off", "M-6 0H-2M2 0H6M-2-5 2 5"),
-        MarkKind::Connected => ("connected", "M-6 0H6M-3-3V3M3-3V3"),
-        MarkKind::Done => ("done", "M-4-3H4L0 4Z"),
-        MarkKind::Proposed => ("proposed", "M-4-4H4L0 3Z"),
-        MarkKind::Commit => ("commit", "M0-9V-18"),
-        MarkKind::Durable => ("durable", "M-3-3H3V3H-3Z"),
-        MarkKind::Beat => ("beat", "M0-8V8"),
-    }
+    let line = if server.is_none() {
+        path("dg-everywhere", &through([(x, y), (x, area.bottom())]))
+    } else {
+        String::new()
+    };
+    line + &placed((x, y), 1.0, &icon(kind))
 }
 
 /// Returns the SVG path that highlights a message's arrow or an event's icon.
@@ -349,8 +289,8 @@ pub(super) fn mark_icon(kind: MarkKind) -> (&'static str, &'static str) {
 pub fn outline(chart: &Chart, area: &DrawingArea, item: &Item) -> String {
     match item {
         Item::Arrow(arrow) => {
-            let MessageLine { from, to } = area.line(arrow, chart);
-            format!("M{:.1} {:.1}L{:.1} {:.1}", from.0, from.1, to.0, to.1)
+            let MessageLine { from, to } = area.line(arrow, chart.to);
+            through([from, to])
         }
         Item::Mark(mark) => mark_outline(area, mark.at, mark.server, mark.sign),
     }

@@ -1,12 +1,14 @@
 //! Renders the zoomed-out overview as SVG, with the same CSS classes as `draw.rs`.
 
-use super::chart::{MarkKind, State};
-use super::draw::{state_class, write_axis, write_highlight, write_leader_terms, write_mark_icon};
+use super::chart::{MarkKind, State, Stretch};
+use super::draw;
+use super::draw_lanes::state_class;
 use super::drawing_area::DrawingArea;
+use super::markup::{Words, in_term, path, rect};
 use super::overview::{Column, LanePiece, Overview, OverviewMark};
-use crate::common::views::term_colour;
 use raftglass_raft::ServerId;
 use raftglass_text::timeline as text;
+use std::cmp::Reverse;
 use std::fmt::{self, Write as _};
 
 /// Half the height of a leader's or candidate's bar, in CSS pixels. The bar is thin so that the histogram
@@ -14,6 +16,8 @@ use std::fmt::{self, Write as _};
 const BAR_HALF_HEIGHT: f64 = 5.0;
 /// The minimum width of a leader's bar that gets a crown icon, in CSS pixels.
 const MIN_CROWN_BAR_WIDTH: f64 = 20.0;
+/// The distance between the repeated terms on a leader's bar, in CSS pixels.
+const TERM_SPACING: f64 = 320.0;
 /// The minimum height of a column of lost messages, in CSS pixels.
 const MIN_LOST_HEIGHT: f64 = 2.0;
 
@@ -24,30 +28,30 @@ pub(super) fn write(
     overview: &Overview,
     area: &DrawingArea,
     marks: &[OverviewMark],
-    hide_heartbeats: bool,
     selected: Option<ServerId>,
 ) -> fmt::Result {
-    write_axis(svg, area, text::scale)?;
+    *svg += &draw::highlight(area, selected);
+    *svg += &draw::axis(area, &draw::ticks(area, text::scale));
     let columns: Vec<(ServerId, Vec<Column>)> =
-        overview.servers().map(|server| (server, overview.columns(server, area, hide_heartbeats))).collect();
+        overview.servers().map(|server| (server, overview.columns(server, area))).collect();
     let max_messages =
         columns.iter().flat_map(|(_, columns)| columns).map(|column| column.messages).fold(1.0, f64::max);
     for (server, columns) in &columns {
-        write_highlight(svg, area, *server, selected)?;
         write_columns(svg, area, *server, columns, max_messages)?;
     }
     for server in overview.servers() {
         write!(svg, "<g class=\"dg-lane\" data-lane=\"{server}\">")?;
         for piece in overview.pieces(server, area) {
-            write_piece(svg, area, area.y(server), piece)?;
+            *svg += &lane_piece(area, area.y(server), piece);
         }
         svg.push_str("</g>");
     }
     svg.push_str("<g class=\"dg-marks\">");
-    for kind in MarkKind::ALL.into_iter().rev() {
-        for merged in marks.iter().filter(|merged| merged.sign == kind) {
-            write_mark(svg, overview, area, merged)?;
-        }
+    // The most important marks are drawn last, on top.
+    let mut marks: Vec<&OverviewMark> = marks.iter().collect();
+    marks.sort_by_key(|merged| Reverse(merged.sign));
+    for merged in marks {
+        write_mark(svg, overview, area, merged)?;
     }
     svg.push_str("</g>");
     Ok(())
@@ -64,7 +68,7 @@ fn write_mark(
         // A tick on the bar.
         (MarkKind::Commit, Some(server)) => {
             let (x, y) = (area.x(at), area.y(server) - BAR_HALF_HEIGHT);
-            write!(svg, "<path class=\"dg-mark commit\" data-mark=\"commit\" d=\"M{x:.1} {y:.1}v-4\"/>")
+            write!(svg, "<path class=\"dg-commit-tick\" data-mark=\"commit\" d=\"M{x:.1} {y:.1}v-4\"/>")
         }
         // No crown on a bar that is narrower than the crown.
         (MarkKind::Elected, Some(leader))
@@ -72,7 +76,7 @@ fn write_mark(
         {
             Ok(())
         }
-        (kind, server) => write_mark_icon(svg, area, kind, at, server, overview.term(server, at)),
+        (kind, server) => svg.write_str(&draw::mark(area, kind, at, server)),
     }
 }
 
@@ -115,22 +119,25 @@ fn write_histogram(
     write!(svg, "H{:.0}V{baseline:.0}Z\"/>", last.to)
 }
 
-fn write_piece(svg: &mut String, area: &DrawingArea, y: f64, piece: LanePiece) -> fmt::Result {
-    let LanePiece { stretch, from, to } = piece;
-    write!(svg, "<g class=\"{} term-{}\">", state_class(stretch.state), term_colour(stretch.term))?;
-    match stretch.state {
+fn lane_piece(area: &DrawingArea, y: f64, LanePiece { stretch, from, to }: LanePiece) -> String {
+    let class = state_class(stretch.state);
+    let mut svg = match stretch.state {
         State::Leader | State::Candidate => {
-            let (top, width, height) = (y - BAR_HALF_HEIGHT, (to - from).max(1.0), 2.0 * BAR_HALF_HEIGHT);
-            write!(
-                svg,
-                "<rect x=\"{from:.1}\" y=\"{top:.1}\" width=\"{width:.1}\" height=\"{height}\" rx=\"1\"/>"
-            )?;
+            rect(class, (from, to.max(from + 1.0)), (y - BAR_HALF_HEIGHT, 2.0 * BAR_HALF_HEIGHT), 1.0)
         }
-        State::Follower | State::Stopped => write!(svg, "<path d=\"M{from:.1} {y:.1}H{to:.1}\"/>")?,
-    }
+        State::Follower | State::Stopped => path(class, &format!("M{from:.1} {y:.1}H{to:.1}")),
+    };
     if stretch.state == State::Leader {
-        write_leader_terms(svg, area, &stretch, (from, to), y)?;
+        svg += &leader_terms(area, &stretch, (from, to), y);
     }
-    svg.push_str("</g>");
-    Ok(())
+    in_term("dg-stretch", stretch.term, &svg)
+}
+
+/// Repeats the term along a leader's bar, so that it is visible at any scroll position.
+fn leader_terms(area: &DrawingArea, stretch: &Stretch, (from, to): (f64, f64), y: f64) -> String {
+    let (begins, words) = (area.x(stretch.from), Words::plain(text::term(stretch.term)));
+    let first = begins + ((from - begins) / TERM_SPACING).floor() * TERM_SPACING + MIN_CROWN_BAR_WIDTH + 2.0;
+    let places = (0..).map(|number| first + f64::from(number) * TERM_SPACING);
+    let places = places.take_while(|x| x + words.width(12.0) <= to).filter(|x| *x >= from);
+    places.map(|x| words.at("dg-on-term dg-bold", (x, y), 12.0)).collect()
 }

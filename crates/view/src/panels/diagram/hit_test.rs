@@ -68,7 +68,7 @@ impl HitTargets {
     #[must_use]
     pub fn new(chart: &Chart, area: &DrawingArea, visible: &VisibleItems) -> HitTargets {
         let mark = |mark: &Mark| (area.sign(mark.sign, mark.at, mark.server), Item::Mark(mark).key());
-        let arrow = |arrow: &Arrow| (area.line(arrow, chart), Item::Arrow(arrow).key());
+        let arrow = |arrow: &Arrow| (area.line(arrow, chart.to), Item::Arrow(arrow).key());
         HitTargets {
             marks: visible.marks.iter().map(|drawn| mark(drawn.what)).collect(),
             arrows: visible.arrows.iter().map(|drawn| arrow(drawn.what)).collect(),

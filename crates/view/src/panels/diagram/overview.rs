@@ -4,7 +4,7 @@
 use super::chart::{Key, MarkKind, State, Stretch};
 use super::drawing_area::DrawingArea;
 use crate::timeline::{Counts, Mark, MarkTarget, TimelineKind, Track};
-use raftglass_raft::{ServerId, Term};
+use raftglass_raft::ServerId;
 use raftglass_sim::Micros;
 
 /// The zoomed-out view of a whole run, based on the timeline's summary of it.
@@ -122,13 +122,13 @@ impl Overview<'_> {
 
     /// Returns the columns of a server's message histogram, at most one per pixel.
     #[must_use]
-    pub fn columns(&self, server: ServerId, area: &DrawingArea, hide_heartbeats: bool) -> Vec<Column> {
+    pub fn columns(&self, server: ServerId, area: &DrawingArea) -> Vec<Column> {
         let traffic = self.track.traffic();
         let mut columns: Vec<(Column, f64)> = Vec::new();
         for (at, counts) in traffic.of(server, area.window.from, area.window.to) {
             let (from, to) = (area.x(at).max(0.0), area.x(at.plus(traffic.length())).min(area.width));
-            let Counts { routine, others, lost } = counts;
-            let messages = f64::from(if hide_heartbeats { others } else { routine.saturating_add(others) });
+            let Counts { sent, lost } = counts;
+            let messages = f64::from(sent);
             let lost = f64::from(lost).min(messages);
             match columns.last_mut().filter(|(last, _)| to - last.from <= COLUMN_MERGE_WIDTH) {
                 Some((last, cells)) => {
@@ -182,12 +182,6 @@ impl Overview<'_> {
             MarkTarget::Index(_) => self.track.role_history().leader(mark.place.at),
             MarkTarget::Action(_) | MarkTarget::Nothing => None,
         }
-    }
-
-    /// Returns the term of `server` at the given time, or term 0 if it is unknown.
-    #[must_use]
-    pub fn term(&self, server: Option<ServerId>, at: Micros) -> Term {
-        server.and_then(|server| self.at(server, at)).map_or(Term::ZERO, |stretch| stretch.term)
     }
 }
 

@@ -3,7 +3,10 @@
 mod chart_builder;
 mod chart_cache;
 mod drawing;
+mod figure;
 mod overview;
+#[cfg(not(target_arch = "wasm32"))]
+mod truth;
 mod viewport;
 
 use super::{Arrow, Chart, ChartBuilder, Mark, MarkKind};

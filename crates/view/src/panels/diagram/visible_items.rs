@@ -2,7 +2,7 @@
 
 use super::chart::{Arrow, Chart, Mark, MarkKind};
 use super::drawing_area::DrawingArea;
-use raftglass_sim::Micros;
+use crate::timeline::Window;
 
 /// A drawn item that represents `count` similar ones.
 #[derive(Clone, Copy, Debug)]
@@ -26,17 +26,22 @@ pub struct VisibleItems<'a> {
 const MAX_ARROWS: usize = 400;
 
 impl<'a> VisibleItems<'a> {
-    /// Selects and merges the diagram's items in a time range. With `hide_heartbeats`, icons for the
-    /// heartbeat timer replace the arrows of heartbeats.
+    /// Selects and merges the items in the area's window. Without `shows_all`, it leaves out disk writes, and the
+    /// messages that tell nothing new.
     #[must_use]
-    pub fn new(
+    pub fn new(chart: &'a Chart, area: &DrawingArea, shows_all: bool) -> VisibleItems<'a> {
+        let has_mark = |mark: &Mark| shows_all || mark.sign != MarkKind::Durable;
+        VisibleItems::matching(chart, area, |arrow| shows_all || arrow.is_notable(), has_mark)
+    }
+
+    pub(super) fn matching(
         chart: &'a Chart,
         area: &DrawingArea,
-        (from, to): (Micros, Micros),
-        hide_heartbeats: bool,
+        has_arrow: impl Fn(&Arrow) -> bool,
+        has_mark: impl Fn(&Mark) -> bool,
     ) -> VisibleItems<'a> {
-        let arrows: Vec<&Arrow> =
-            chart.arrows(from, to).filter(|arrow| !(hide_heartbeats && arrow.routine)).collect();
+        let Window { from, to } = area.window;
+        let arrows: Vec<&Arrow> = chart.arrows(from, to).filter(|arrow| has_arrow(arrow)).collect();
         let group =
             |arrow: &Arrow| (arrow.trip.from, arrow.trip.to, arrow.trip.kind, arrow.routine, arrow.is_lost());
         let merge = |gap: f64| merged(arrows.iter().copied(), group, |arrow| area.x(arrow.sent), |_| gap);
@@ -45,7 +50,7 @@ impl<'a> VisibleItems<'a> {
             arrows = merge(gap);
             gap *= 2.0;
         }
-        let marks = chart.marks(from, to).filter(|mark| hide_heartbeats || mark.sign != MarkKind::Beat);
+        let marks = chart.marks(from, to).filter(|mark| has_mark(mark));
         let group = |mark: &Mark| (mark.server, mark.sign);
         let marks = merged(marks, group, |mark| area.x(mark.at), |mark| min_gap(mark.sign));
         VisibleItems { arrows, marks }
@@ -55,8 +60,7 @@ impl<'a> VisibleItems<'a> {
 /// Returns the minimum distance between two event icons of one kind on a lane, in CSS pixels.
 fn min_gap(kind: MarkKind) -> f64 {
     match kind {
-        MarkKind::Commit => 3.0,
-        MarkKind::Beat => 4.0,
+        MarkKind::Stored | MarkKind::Commit => 4.0,
         MarkKind::Durable => 8.0,
         _ => 12.0,
     }

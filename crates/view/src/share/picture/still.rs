@@ -8,6 +8,7 @@ use crate::common::server_names::Names;
 use crate::common::shape::{Shape, one_decimal};
 use crate::common::views::LogView;
 use crate::learn::scene::Scene;
+use crate::panels::diagram::{self, DrawnFigure, Figure};
 use crate::share::storyboard::steps::{self, StepError};
 use crate::stage::board::Plan;
 use crate::stage::geometry::Ring;
@@ -18,11 +19,11 @@ use crate::stage::logs::window::{COLUMN, Window};
 use crate::stage::moving::WHOLE;
 use crate::stage::narration::Story;
 use crate::stage::outlines::arc;
-use crate::stage::reason::Reason;
+use crate::stage::reason::{Reason, ReasonWords};
 use crate::stage::server_shape::ServerShape;
 use crate::stage::service::{LostWrite, ServiceView};
 use raftglass_raft::{Index, ServerSet};
-use raftglass_script::script::{Challenge, Concept, Detail, Script};
+use raftglass_script::script::{Challenge, Concept, Detail, Line, Script};
 use raftglass_sim::{InFlight, World};
 use raftglass_text::share::picture as text;
 use std::fmt::Write as _;
@@ -42,6 +43,8 @@ const MIN_COLUMN: i32 = 32;
 /// Numbers of characters to which a long command is shortened, if the columns are crowded and if they are not.
 const MIN_LETTERS: usize = 6;
 const MAX_LETTERS: usize = 14;
+/// The size into which the time view is fitted.
+const DIAGRAM_SIZE: (f64, f64) = (960.0, 480.0);
 /// Maximum number of messages drawn, which bounds the file's size if the network is flooded.
 const MAX_MESSAGES: usize = 200;
 
@@ -83,9 +86,27 @@ pub fn still(world: &World, title: Option<String>) -> Picture {
     finish(&markup, "", title)
 }
 
+/// The kind of picture that a script has, with the results of its dry run.
+#[derive(Clone, Debug)]
+pub enum ScriptView {
+    Ring,
+    Logs(Plan),
+    Time(Box<diagram::Story>),
+}
+
+impl ScriptView {
+    #[must_use]
+    pub fn of(lines: &[Line]) -> ScriptView {
+        match diagram::Story::of(lines) {
+            Some(story) => ScriptView::Time(Box::new(story)),
+            None => Plan::of(lines).map_or(ScriptView::Ring, ScriptView::Logs),
+        }
+    }
+}
+
 /// Renders a step of a lesson, or a challenge, like [`still`], with the parts and highlights of `scene`. It has no
-/// sentence. With a `plan`, it is the log view.
-pub fn still_of_scene(world: &World, scene: &Scene, plan: Option<Plan>) -> Picture {
+/// sentence.
+pub fn still_of_scene(world: &World, scene: &Scene, view: &ScriptView) -> Picture {
     let mut frame =
         Frame { service: ServiceView::of(world, scene.service.clone()), ..Frame::new(world, None) };
     frame.servers.iter_mut().for_each(|view| *view = scene.server(view));
@@ -96,9 +117,12 @@ pub fn still_of_scene(world: &World, scene: &Scene, plan: Option<Plan>) -> Pictu
         frame.lost_writes.clear();
     }
     let reason = reason_in(scene, world);
-    let Drawn { markup, style, description, width, height } = match plan {
-        Some(plan) => board::draw(world, &frame, reason.as_ref(), scene, plan),
-        None => Drawn::cluster(world, &frame, reason.as_ref(), scene),
+    let Drawn { markup, style, description, width, height } = match view {
+        ScriptView::Logs(plan) => board::draw(world, &frame, reason.as_ref(), scene, *plan),
+        ScriptView::Time(story) if let Some(figure) = Figure::new(story, world, scene) => {
+            Drawn::diagram(&figure, reason.map(|reason| reason.words(world.members())))
+        }
+        _ => Drawn::cluster(world, &frame, reason.as_ref(), scene),
     };
     let title = scene.title.clone().unwrap_or_else(|| text::still_title(frame.servers.len(), world.now()));
     let header = svg::header(width, height, &title, &description.join(" "));
@@ -123,15 +147,14 @@ fn reason_in(scene: &Scene, world: &World) -> Option<Reason> {
 /// challenge that has not ended highlights its first goal.
 #[must_use]
 pub fn still_of_script(world: &World, script: &Script, has_ended: bool, title: Option<String>) -> Picture {
-    let hides = !Concept::hidden_in(&script.lines).is_empty();
     let scene = match Challenge::with_optional_goals(script) {
         Some(challenge) => Scene::of_challenge(&challenge, if has_ended { challenge.goals.len() } else { 0 }),
         None if has_ended && script.is_for_readers() => Scene::at_end(script, world),
-        None if hides => Scene::after(&script.lines, 0),
+        None if script.changes_picture() => Scene::after(&script.lines, 0),
         // No step describes this moment, so it gets the narration.
         None => return still(world, title),
     };
-    still_of_scene(world, &Scene { title, ..scene }, Plan::of(&script.lines))
+    still_of_scene(world, &Scene { title, ..scene }, &ScriptView::of(&script.lines))
 }
 
 /// Renders the step with this `number`, starting at 1, as the script's storyboard does.
@@ -145,11 +168,16 @@ pub fn still_of_step(
     max_events: u64,
 ) -> Result<Picture, StepError> {
     let (world, scene) = steps::at(script, number, max_events)?;
-    Ok(still_of_scene(&world, &Scene { title, ..scene }, Plan::of(&script.lines)))
+    Ok(still_of_scene(&world, &Scene { title, ..scene }, &ScriptView::of(&script.lines)))
 }
 
 fn finish(markup: &str, own_style: &str, title: String) -> Picture {
-    Picture { svg: attributes::apply(&[svg::STYLE, STYLE, own_style].concat(), markup), title, millis: 0 }
+    Picture { svg: with_attributes(markup, own_style), title, millis: 0 }
+}
+
+/// Replaces the classes in `markup` with the light colours of a still picture, and with the rules in `own_style`.
+pub(crate) fn with_attributes(markup: &str, own_style: &str) -> String {
+    attributes::apply(&[svg::STYLE, STYLE, own_style].concat(), markup)
 }
 
 /// Markup with its size.
@@ -165,6 +193,26 @@ pub(super) struct Drawn {
 }
 
 impl Drawn {
+    /// Draws the time view, with the words of a `reason` below it.
+    fn diagram(figure: &Figure, reason: Option<ReasonWords>) -> Drawn {
+        let DrawnFigure { mut svg, area } = figure.draw(DIAGRAM_SIZE.0, DIAGRAM_SIZE.1);
+        let (width, mut height) = (area.width as i32, area.height as i32 + 4);
+        if let Some(words) = reason {
+            let inset = SIDE_MARGIN + disks::PADDING;
+            let (words, words_height) = disks::reason(&words, width - 2 * inset, height + 12);
+            let _ = write!(svg, "<g transform=\"translate({inset} 0)\">{words}</g>");
+            height += words_height + 24;
+        }
+        let markup = Shape::path("backdrop", format!("M0 0H{width}V{height}H0Z")).to_string() + &svg;
+        Drawn {
+            markup,
+            style: diagram::STYLE.to_owned(),
+            description: figure.description().to_vec(),
+            width,
+            height,
+        }
+    }
+
     /// Draws the ring beside the logs.
     fn cluster(world: &World, frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
         let count = frame.servers.len();

@@ -5,8 +5,7 @@ use super::steps::{self, Step};
 use crate::common::shape::escaped;
 use crate::learn::playable::ButtonView;
 use crate::learn::scene::Scene;
-use crate::share::picture::{play, still_of_scene};
-use crate::stage::board::Plan;
+use crate::share::picture::{ScriptView, play, still_of_scene};
 use raftglass_script::script::{self, Challenge, Key, KeyedAnswer, Line, Review, Script};
 use raftglass_text::learn::{challenges, lessons};
 use raftglass_text::share::storyboard as text;
@@ -96,7 +95,7 @@ pub fn challenge(challenge: &Challenge, form: Form, max_events: u64) -> String {
         let world = play(script, None, max_events).ok().filter(|world| world.events() < max_events);
         let scene = Scene::of_challenge(challenge, goals_reached);
         world
-            .map(|world| still_of_scene(&world, &scene, Plan::of(&challenge.script.lines)).svg)
+            .map(|world| still_of_scene(&world, &scene, &ScriptView::of(&challenge.script.lines)).svg)
             .unwrap_or_default()
     };
     let mut texts = paragraph("note", &challenge.task);

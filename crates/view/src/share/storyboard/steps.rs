@@ -2,8 +2,7 @@
 
 use super::MAX_STEPS;
 use crate::learn::scene::{Scene, prompt_is_next};
-use crate::share::picture::{play, still_of_scene};
-use crate::stage::board::Plan;
+use crate::share::picture::{ScriptView, play, still_of_scene};
 use raftglass_input::Pause;
 use raftglass_script::script::{Challenge, Failure, Line, PlayerState, Script, ScriptPlayer};
 use raftglass_sim::World;
@@ -55,7 +54,7 @@ fn numbered_texts(script: &Script) -> impl Iterator<Item = usize> {
 pub async fn of(script: &Script, end: usize, pause: &mut impl Pause) -> Option<Vec<Step>> {
     let mut steps: Vec<Step> = Vec::new();
     let Ok(mut walk) = Walk::new(script) else { return Some(steps) };
-    let plan = Plan::of(&script.lines);
+    let view = ScriptView::of(&script.lines);
     while let Some(lines) = walk.next_stop(end, u64::MAX) {
         let prompt = match script.lines.get(lines.start) {
             Some(Line::Prompt(text)) => Some(text.clone()),
@@ -72,7 +71,7 @@ pub async fn of(script: &Script, end: usize, pause: &mut impl Pause) -> Option<V
             return None;
         }
         pause(lines.start, script.lines.len()).await;
-        let svg = still_of_scene(&walk.world, &scene_at(script, lines.start, &walk.world), plan).svg;
+        let svg = still_of_scene(&walk.world, &scene_at(script, lines.start, &walk.world), &view).svg;
         steps.push(Step { number: walk.number, lines, prompt, svg });
     }
     Some(steps)

@@ -1,8 +1,7 @@
 use super::steps::StepError;
 use super::*;
 use crate::learn::scene::Scene;
-use crate::share::picture::{still_of_scene, still_of_step};
-use crate::stage::board::Plan;
+use crate::share::picture::{ScriptView, still_of_scene, still_of_step};
 
 const LESSON: &str = "raftglass servers=3 noop=off election-timeout=60..60s heartbeat=60s
 elect S1
@@ -149,7 +148,7 @@ fn a_figure_without_texts_has_its_end_as_its_only_step() {
     let lines = "hide ring\ndisk S1 holds log 1 4\nshow S2\ncrash S3\nshow electable";
     let script = Script::parse(lines).expect("a script");
     let world = raftglass_script::script::run(&script).expect("the script runs");
-    let end = still_of_scene(&world, &Scene::at_end(&script, &world), Plan::of(&script.lines)).svg;
+    let end = still_of_scene(&world, &Scene::at_end(&script, &world), &ScriptView::of(&script.lines)).svg;
     assert!(end.contains(">4 of 5<"), "{end}");
     let steps: Vec<_> = all_steps(&script).into_iter().map(|step| (step.number, step.svg)).collect();
     assert_eq!(steps, [(1, end.clone())]);

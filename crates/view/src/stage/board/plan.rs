@@ -6,7 +6,7 @@ use crate::common::views::{self, LogView};
 use crate::learn::scene::Scene;
 use crate::stage::logs::command_label;
 use raftglass_raft::{Index, Role, Term};
-use raftglass_script::script::{Concept, Detail, Line, PlayerState, Script, ScriptPlayer};
+use raftglass_script::script::{Concept, Detail, Line, PlayerState, Script, ScriptPlayer, Subject};
 use raftglass_sim::{World, facts};
 
 /// Maximum number of steps and texts in the dry run, which blocks the page. Logs that grow later are cropped.
@@ -79,7 +79,7 @@ impl Plan {
             columns: 1,
             letters: (!hidden.contains(&Concept::Commands)).then_some(1),
             has_terms: !hidden.contains(&Concept::Terms),
-            text_room: lines.iter().map(TextRoom::for_line).max().unwrap_or_default(),
+            text_room: TextRoom::of(lines),
             ..Plan::default()
         };
         plan.play(&script, &mut world);
@@ -149,10 +149,7 @@ impl Plan {
                 *width = width.max(label::wrapped_width(&phrases, lines));
             }
         }
-        if board.shows(Detail::Reason) {
-            self.has_signs = true;
-            self.text_room = self.text_room.max(TextRoom::Question);
-        }
+        self.has_signs |= board.shows(Detail::Reason);
     }
 
     fn make_room_for_margin(&mut self, margin: &Margin) {
@@ -175,10 +172,27 @@ impl Plan {
 }
 
 impl TextRoom {
+    /// Returns the room for the texts of all steps.
+    #[must_use]
+    pub fn of(lines: &[Line]) -> TextRoom {
+        lines.iter().map(TextRoom::for_line).max().unwrap_or_default()
+    }
+
+    /// Returns the CSS class of the picture above the band.
+    #[must_use]
+    pub fn class(self) -> &'static str {
+        match self {
+            TextRoom::Note => "above-note",
+            TextRoom::Question => "above-question",
+            TextRoom::Task => "above-task",
+        }
+    }
+
     fn for_line(line: &Line) -> TextRoom {
         match line {
             Line::Prompt(_) | Line::Reason(_) | Line::Goal { .. } => TextRoom::Task,
             Line::Question(_) => TextRoom::Question,
+            Line::Show(items) if items.contains(&Subject::Detail(Detail::Reason)) => TextRoom::Question,
             Line::Prose(note) if raftglass_text::display_width(note) > MAX_SHORT_NOTE => TextRoom::Question,
             _ => TextRoom::Note,
         }

@@ -1,5 +1,5 @@
 use super::*;
-use crate::share::picture::still_of_scene;
+use crate::share::picture::{ScriptView, still_of_scene};
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_script::script::{Script, run};
 use raftglass_sim::facts;
@@ -168,7 +168,7 @@ fn a_message_stays_on_its_followers_branch() {
 fn adjacent_highlights_share_a_frame() {
     let text = format!("{FIGURE_7}\nshow entry S1 2 entry S1 3 entry S2 2 entry S2 3 entry S4 2\n> Look.");
     let (world, scene) = last_step(&text);
-    let svg = still_of_scene(&world, &scene, Some(plan(&text))).svg;
+    let svg = still_of_scene(&world, &scene, &ScriptView::Logs(plan(&text))).svg;
     assert_eq!(svg.matches("stroke=\"#e69b00\"").count(), 2);
 }
 
@@ -216,7 +216,7 @@ show message AppendEntries S1 S2\n> Two requests."
     );
     let (world, mut scene) = last_step(&text);
     scene.messages = world.in_flight().map(|flight| flight.id).take(1).collect();
-    let svg = still_of_scene(&world, &scene, Some(plan(&text))).svg;
+    let svg = still_of_scene(&world, &scene, &ScriptView::Logs(plan(&text))).svg;
     let faded = svg.find("<g opacity=\"0.35\">").expect("faded messages");
     let others_end = faded + svg[faded..].find("</g></g></g>").expect("their end");
     assert!(svg[others_end..].contains(">a</text>"), "{svg}");
@@ -348,7 +348,10 @@ fn a_reason_does_not_fade_the_rows_that_the_text_names() {
     let world = run(&script).expect("a run");
     let veils = |text: &str| {
         let scene = Scene::at(&script.lines, script.lines.len() - 1, text, &world);
-        still_of_scene(&world, &scene, Plan::of(&script.lines)).svg.matches("fill-opacity=\"0.6\"").count()
+        still_of_scene(&world, &scene, &ScriptView::of(&script.lines))
+            .svg
+            .matches("fill-opacity=\"0.6\"")
+            .count()
     };
     assert_eq!([veils("Look."), veils("S1, S2, S3, S4 and S5.")], [3, 0]);
 }

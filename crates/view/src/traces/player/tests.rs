@@ -126,7 +126,7 @@ fn each_step_of_an_election_shows_its_roles_and_messages() {
     let timeline =
         TestTimeline::with_roles(run.test(), &run.judgement, Vec::new(), run.playback.reported_roles());
     let (svg, _) = timeline.draw(1_000);
-    assert!(svg.contains("dg-leads term-1") && svg.contains("lane-prints"), "{svg}");
+    assert!(svg.contains("term-1\"><rect class=\"dg-leads") && svg.contains("lane-prints"), "{svg}");
 }
 
 #[test]

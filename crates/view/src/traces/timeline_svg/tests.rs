@@ -18,7 +18,7 @@ fn the_whole_test_and_the_messages_around_the_wrong_answer_are_drawn() {
     let first = judgement.first.expect("a second vote");
     let timeline = TestTimeline::new(test, &judgement, Vec::new());
     let (svg, _) = timeline.draw(1_000);
-    for expected in ["lane-cut", "dg-leads term-1", "dg-mark elected", "dg-mark violation"] {
+    for expected in ["lane-cut", "term-1\"><rect class=\"dg-leads", "dg-mark elected", "dg-mark violation"] {
         assert!(svg.contains(expected), "{expected} is not in {svg}");
     }
     let messages = timeline.messages(test, &judgement, first).expect("a diagram");

@@ -143,11 +143,10 @@ fn marks_elections_votes_crashes_writes_and_commits() {
         .filter(|stretch| stretch.state == State::Leader)
         .map(|stretch| stretch.term)
         .collect();
-    assert_eq!(count(MarkKind::Elected), leaders.len());
     assert!(leaders.len() >= 2, "the first leader has crashed");
     assert!(count(MarkKind::TimedOut) >= leaders.len() && count(MarkKind::Granted) >= 2 * leaders.len());
     assert_eq!((count(MarkKind::Crash), count(MarkKind::Restart)), (1, 1));
-    assert!(count(MarkKind::Durable) > 20 && count(MarkKind::Proposed) >= 10);
+    assert!(count(MarkKind::Durable) > 20 && count(MarkKind::Stored) >= 10);
     let committed = run.marks(MarkKind::Commit).iter().filter_map(|mark| mark.index).max();
     let commit_index =
         run.world.servers().filter_map(|server| server.raft()).map(|raft| raft.commit_index()).max();

@@ -1,11 +1,11 @@
 //! Tests that the drawing and the exported file are valid, standalone SVG.
 
-use super::super::{DrawingArea, Viewport, VisibleItems, content};
+use super::super::{DrawingArea, Options, Viewport, VisibleItems, content};
 use super::{Run, run_with_faults};
 use raftglass_sim::Micros;
 
 fn view(run: &Run, from: u64, to: u64) -> Viewport {
-    let mut view = Viewport::new(run.world.now(), 1_000.0);
+    let mut view = Viewport::new(run.world.now());
     view.window.from = Micros::from_millis(from);
     view.window.to = Micros::from_millis(to);
     view
@@ -16,15 +16,11 @@ mod as_xml {
     use super::super::super::{DiagramView, Origin, export};
     use super::*;
     use raftglass_raft::Kind;
-    use roxmltree::{Document, Node};
+    use roxmltree::Document;
 
     fn origin(modified: Option<&str>) -> Origin {
         let modified = modified.map(str::to_owned);
         Origin { run: "seed 7 <&> of 5 servers".to_owned(), modified }
-    }
-
-    fn classes<'a>(node: &Node<'a, 'a>) -> Vec<&'a str> {
-        node.attribute("class").unwrap_or_default().split(' ').collect()
     }
 
     #[test]
@@ -65,21 +61,19 @@ mod as_xml {
     }
 
     #[test]
-    fn export_has_a_style_for_every_class() {
+    fn export_gives_every_shape_a_plain_colour() {
         let run = run_with_faults(7);
-        let file = export(&DiagramView::Near(run.chart()), &view(&run, 0, 7_000), &origin(None));
+        let view = Viewport { shows_all: true, ..view(&run, 0, 7_000) };
+        let file = export(&DiagramView::Near(run.chart()), &view, &origin(None));
         let document = Document::parse(&file).expect("it is XML");
-        let style = document.descendants().find(|node| node.has_tag_name("style"));
-        let style = style.and_then(|style| style.text()).expect("it has a style");
-        // Classes that only identify or group elements, and need no style.
-        let unstyled =
-            ["asks", "refuses", "dg-lane", "dg-arrows", "dg-marks", "cut-off", "connected", "deposed"];
-        for node in document.descendants() {
-            for class in
-                classes(&node).into_iter().filter(|class| !class.is_empty() && !unstyled.contains(class))
-            {
-                assert!(style.contains(&format!(".{class}")), "{class} has no style");
-            }
+        for node in
+            document.descendants().filter(|node| ["path", "rect", "text"].contains(&node.tag_name().name()))
+        {
+            let colours = ["fill", "stroke"].map(|name| node.attribute(name).unwrap_or("none"));
+            assert!(
+                colours != ["none"; 2] && colours.iter().all(|it| *it == "none" || it.starts_with('#')),
+                "{node:?}"
+            );
         }
     }
 
@@ -87,9 +81,14 @@ mod as_xml {
     fn data_attributes_identify_lost_messages_and_marks() {
         let run = run_with_faults(7);
         let view = view(&run, 0, 7_000);
-        let area = DrawingArea::new(view.window, 3_000.0, 300.0, 5);
-        let visible = VisibleItems::new(run.chart(), &area, (view.window.from, view.window.to), false);
-        let svg = content(run.chart(), &area, &visible, run.world.servers().next().map(|server| server.id()));
+        let area = DrawingArea::new(view.window, 3_000.0, 300.0, 5, 0.0);
+        let visible = VisibleItems::new(run.chart(), &area, true);
+        let svg = content(
+            run.chart(),
+            &area,
+            &visible,
+            &Options { selected: run.world.members().iter().next(), ..Options::default() },
+        );
         let file = format!("<svg>{svg}</svg>");
         let document = Document::parse(&file).expect("it is XML");
         let with = |name: &str, value: &str| {
@@ -97,8 +96,7 @@ mod as_xml {
         };
         assert!(with("data-end", "lost") > 5 && with("data-end", "received") > 50);
         assert_eq!((with("data-mark", "crash"), with("data-mark", "restart")), (1, 1));
-        assert_eq!((with("class", "dg-chosen"), with("data-lane", "S5")), (1, 1));
-        assert_eq!(document.descendants().filter(|node| classes(node).contains(&"dg-base")).count(), 5);
+        assert!(with("class", "dg-chosen") == 1 && with("data-lane", "S5") > 0);
         let numbers = svg.split(|other: char| !other.is_ascii_alphanumeric() && other != '.');
         assert!(!numbers.into_iter().any(|word| word == "NaN" || word == "inf"));
     }
@@ -108,29 +106,10 @@ mod as_xml {
 fn svg_size_is_bounded() {
     let run = run_with_faults(7);
     let view = view(&run, 0, 7_000);
-    let area = DrawingArea::new(view.window, 1_000.0, 300.0, 5);
-    let visible = VisibleItems::new(run.chart(), &area, (view.window.from, view.window.to), false);
-    let svg = content(run.chart(), &area, &visible, None);
+    let area = DrawingArea::new(view.window, 1_000.0, 300.0, 5, 0.0);
+    let visible = VisibleItems::new(run.chart(), &area, true);
+    let svg = content(run.chart(), &area, &visible, &Options::default());
     assert!(svg.len() < 200_000, "{} bytes", svg.len());
-}
-
-#[test]
-fn export_uses_the_light_theme_colours() {
-    let base = include_str!("../../../../../../www/styles/common/tokens.css");
-    let light =
-        base.split(":root {").nth(1).and_then(|rest| rest.split('}').next()).expect("the light colours");
-    let tokens: Vec<(&str, &str)> =
-        light.lines().filter_map(|line| line.trim().strip_suffix(';')?.split_once(": ")).collect();
-    let print = include_str!("../export.css");
-    let colours = print.match_indices('#').map(|(at, _)| &print[at..at + 7]);
-    for colour in colours.clone() {
-        assert!(tokens.iter().any(|(_, value)| *value == colour), "{colour} is no colour of the page");
-    }
-    assert!(colours.count() > 20);
-    for term in 0..8 {
-        let (_, colour) = tokens.iter().find(|(name, _)| *name == format!("--term-{term}")).expect("a term");
-        assert!(print.contains(&format!(".term-{term}{{color:{colour}}}")), "term {term} is not {colour}");
-    }
 }
 
 /// The page inserts the SVG as markup, so no user input may be in it.
@@ -140,9 +119,9 @@ fn svg_contains_no_command_text() {
     run.propose("set x <b>marked</b>");
     run.advance(1_000);
     let chart = run.chart();
-    let view = Viewport::new(run.world.now(), 1_000.0);
-    let area = DrawingArea::new(view.window, 1_000.0, 400.0, chart.lanes.len());
-    let visible = VisibleItems::new(chart, &area, (view.window.from, view.window.to), false);
-    let picture = content(chart, &area, &visible, None);
+    let view = Viewport::new(run.world.now());
+    let area = DrawingArea::new(view.window, 1_000.0, 400.0, chart.lanes.len(), 0.0);
+    let visible = VisibleItems::new(chart, &area, true);
+    let picture = content(chart, &area, &visible, &Options::default());
     assert!(picture.contains("dg-arrows") && !picture.contains("marked") && !picture.contains("<b"));
 }

@@ -29,7 +29,7 @@ fn overview<'a>(run: &Run, track: &'a Track) -> Overview<'a> {
 }
 
 fn area(run: &Run, width: f64) -> DrawingArea {
-    DrawingArea::new(Window { from: Micros::ZERO, to: run.world.now() }, width, 240.0, 5)
+    DrawingArea::new(Window { from: Micros::ZERO, to: run.world.now() }, width, 240.0, 5, 0.0)
 }
 
 fn servers() -> impl Iterator<Item = ServerId> {
@@ -71,19 +71,16 @@ fn every_message_is_counted_once() {
         let sent = || arrows.iter().filter(|arrow| arrow.trip.from == id);
         let mut sum = Counts::default();
         for (_, counts) in track.traffic().of(id, Micros::ZERO, end) {
-            sum.routine += counts.routine;
-            sum.others += counts.others;
+            sum.sent += counts.sent;
             sum.lost += counts.lost;
         }
-        let routine = sent().filter(|arrow| arrow.routine).count() as u32;
         let lost = sent().filter(|arrow| arrow.is_lost()).count() as u32;
-        assert!(routine > 0 && lost > 0, "{id}");
-        assert_eq!(sum, Counts { routine, others: sent().count() as u32 - routine, lost }, "{id}");
+        assert!(lost > 0, "{id}");
+        assert_eq!(sum, Counts { sent: sent().count() as u32, lost }, "{id}");
         // A column holds the mean of its time buckets.
         let area = area(&run, 40.0);
-        let columns = overview(&run, &track).columns(id, &area, false);
-        let max =
-            track.traffic().of(id, Micros::ZERO, end).map(|(_, counts)| counts.routine + counts.others).max();
+        let columns = overview(&run, &track).columns(id, &area);
+        let max = track.traffic().of(id, Micros::ZERO, end).map(|(_, counts)| counts.sent).max();
         assert!(
             columns.iter().all(
                 |column| column.messages <= f64::from(max.unwrap_or(0)) && column.lost <= column.messages
@@ -98,13 +95,19 @@ fn marks_agree_with_the_chart() {
     let track = track(&run);
     let (overview, area) = (overview(&run, &track), area(&run, 4_000.0));
     let marks = overview.marks(&area);
-    for kind in [MarkKind::Crash, MarkKind::Elected] {
+    for (kind, state) in [(MarkKind::Crash, State::Stopped), (MarkKind::Elected, State::Leader)] {
         let far: Vec<_> = marks
             .iter()
             .filter(|merged| merged.sign == kind)
             .map(|merged| (merged.mark.place.at, merged.server))
             .collect();
-        let near: Vec<_> = run.marks(kind).iter().map(|mark| (mark.at, mark.server)).collect();
+        let mut near = Vec::new();
+        for lane in &run.chart().lanes {
+            near.extend(
+                lane.stretches.iter().filter(|it| it.state == state).map(|it| (it.from, Some(lane.server))),
+            );
+        }
+        near.sort_unstable();
         assert_eq!(far, near, "{kind:?}");
     }
     let commits = marks.iter().filter(|merged| merged.sign == MarkKind::Commit);
@@ -130,7 +133,7 @@ fn drawing_size_is_bounded_by_its_width() {
     let run = run_with_faults(3);
     let track = track(&run);
     let size = |width: f64, end: Micros| {
-        let area = DrawingArea::new(Window { from: Micros::ZERO, to: end }, width, 240.0, 5);
+        let area = DrawingArea::new(Window { from: Micros::ZERO, to: end }, width, 240.0, 5, 0.0);
         DiagramView::Far(Overview { track: &track, servers: 5, now: run.world.now() })
             .draw(&area, false, None)
             .svg
@@ -142,7 +145,7 @@ fn drawing_size_is_bounded_by_its_width() {
         let area = area(&run, 100.0);
         let overview = overview(&run, &track);
         let pieces = overview.pieces(id, &area);
-        assert!(pieces.len() <= 102 && overview.columns(id, &area, true).len() <= 100, "{id}");
+        assert!(pieces.len() <= 102 && overview.columns(id, &area).len() <= 100, "{id}");
         // The pieces do not overlap, and span the full width.
         assert!(pieces.windows(2).all(|pair| pair[0].to <= pair[1].from + 0.001), "{id}: {pieces:?}");
         assert!(pieces.first().is_some_and(|piece| piece.from <= 0.0), "{id}");
@@ -168,7 +171,7 @@ fn draws_only_the_summarized_part() {
 
 #[test]
 fn whole_run_stays_visible_as_it_grows() {
-    let mut view = Viewport::new(Micros::ZERO, 800.0);
+    let mut view = Viewport::new(Micros::ZERO);
     view.fit(Micros::from_millis(60_000));
     assert!(view.whole && view.is_far() && view.window.from == Micros::ZERO);
     let mut windows = 0;

@@ -2,16 +2,27 @@
 
 use super::super::{DrawingArea, HitTargets, Item, MarkKind, Viewport, VisibleItems, beside, tooltip};
 use super::{run_with_faults, server};
+use crate::timeline::Window;
 use raftglass_sim::Micros;
 
 fn millis(number: u64) -> Micros {
     Micros::from_millis(number)
 }
 
+/// Returns a viewport that is zoomed in to 250 ms, and follows `now`.
+fn zoomed_in(now: Micros) -> Viewport {
+    let mut view = Viewport {
+        window: Window { from: Micros::ZERO, to: millis(250) },
+        whole: false,
+        ..Viewport::new(now)
+    };
+    view.follow(now);
+    view
+}
+
 #[test]
 fn following_keeps_the_current_time_visible() {
-    let mut view = Viewport::new(Micros::ZERO, 1_000.0);
-    assert_eq!((view.window.from, view.length()), (Micros::ZERO, millis(250)));
+    let mut view = zoomed_in(Micros::ZERO);
     for now in (0..3_000).map(millis) {
         view.follow(now);
         assert!(view.window.shows(now));
@@ -32,7 +43,7 @@ fn following_keeps_the_current_time_visible() {
 
 #[test]
 fn zoom_keeps_its_anchor_and_is_bounded() {
-    let mut view = Viewport::new(millis(5_000), 1_000.0);
+    let mut view = zoomed_in(millis(5_000));
     let anchor = view.window.at(300.0, 1_000.0);
     for _ in 0..8 {
         view.zoom(80, anchor, millis(5_000));
@@ -46,7 +57,7 @@ fn zoom_keeps_its_anchor_and_is_bounded() {
 
 #[test]
 fn pan_is_limited_to_the_run() {
-    let mut view = Viewport::new(millis(5_000), 1_000.0);
+    let mut view = zoomed_in(millis(5_000));
     view.pan(-1_000_000, millis(5_000));
     assert_eq!(view.window.to, view.window.from.plus(millis(250)));
     view.pan(-100_000_000, millis(5_000));
@@ -62,44 +73,45 @@ fn pan_is_limited_to_the_run() {
 #[test]
 fn merging_preserves_the_total_count() {
     let run = run_with_faults(7);
-    let mut view = Viewport::new(run.world.now(), 800.0);
-    view.fit(run.world.now());
-    let area = DrawingArea::new(view.window, 800.0, 240.0, 5);
-    let window = (view.window.from, view.window.to);
-    let visible = VisibleItems::new(run.chart(), &area, window, false);
+    let view = Viewport::new(run.world.now());
+    let area = DrawingArea::new(view.window, 800.0, 240.0, 5, 0.0);
+    let visible = VisibleItems::new(run.chart(), &area, true);
     let all = run.arrows().len();
     assert!(all > 1_000 && visible.arrows.len() <= 400, "{} of {all}", visible.arrows.len());
     assert_eq!(visible.arrows.iter().map(|drawn| drawn.count as usize).sum::<usize>(), all);
     // Rare marks are never merged into frequent ones.
     let crashes = visible.marks.iter().filter(|drawn| drawn.what.sign == MarkKind::Crash).count();
     assert_eq!(crashes, 1);
-    let without_heartbeats = VisibleItems::new(run.chart(), &area, window, true);
-    let kept: usize = without_heartbeats.arrows.iter().map(|drawn| drawn.count as usize).sum();
-    assert!(kept < all / 2 && kept > 20, "{kept} of {all}");
-    assert!(without_heartbeats.marks.iter().any(|drawn| drawn.what.sign == MarkKind::Beat));
-    assert!(!visible.marks.iter().any(|drawn| drawn.what.sign == MarkKind::Beat));
+    let notable = VisibleItems::new(run.chart(), &area, false);
+    let kept: usize = notable.arrows.iter().map(|drawn| drawn.count as usize).sum();
+    assert!(kept < all * 3 / 4 && kept > all / 4, "{kept} of {all}");
+    let has = |items: &VisibleItems, sign| items.marks.iter().any(|drawn| drawn.what.sign == sign);
+    assert!(
+        has(&visible, MarkKind::Durable)
+            && !has(&notable, MarkKind::Durable)
+            && has(&notable, MarkKind::Done)
+    );
 }
 
 #[test]
 fn every_message_is_drawn_and_hit_when_zoomed_in() {
     let run = run_with_faults(7);
     let (from, to) = (millis(2_000), millis(2_100));
-    let area = DrawingArea::new(crate::timeline::Window { from, to }, 1_000.0, 300.0, 5);
-    let visible = VisibleItems::new(run.chart(), &area, (from, to), false);
+    let area = DrawingArea::new(Window { from, to }, 1_000.0, 300.0, 5, 0.0);
+    let visible = VisibleItems::new(run.chart(), &area, true);
     let expected = run.chart().arrows(from, to).count();
     assert!(expected > 10);
     assert_eq!(visible.arrows.len(), expected);
     assert!(visible.arrows.iter().all(|drawn| drawn.count == 1));
     let targets = HitTargets::new(run.chart(), &area, &visible);
     for drawn in &visible.arrows {
-        let line = area.line(drawn.what, run.chart());
-        assert_eq!(line.from.1, area.y(drawn.what.trip.from));
+        let line = area.line(drawn.what, run.world.now());
         let point = (line.from.0 * 0.4 + line.to.0 * 0.6, line.from.1 * 0.4 + line.to.1 * 0.6);
         let found =
             targets.under(point).and_then(|key| run.chart().item(key)).expect("an item is under the pointer");
         assert!(found.is_within(area.window, run.world.now()));
         if let Item::Arrow(arrow) = found {
-            assert!(area.line(arrow, run.chart()).distance(point) < 0.01);
+            assert!(area.line(arrow, run.world.now()).distance(point) < 0.01);
         }
     }
     assert_eq!(targets.under((5.0, 1_000.0)), None);
@@ -111,8 +123,8 @@ fn every_message_is_drawn_and_hit_when_zoomed_in() {
 fn arrow_keys_visit_every_visible_item() {
     let run = run_with_faults(7);
     let (from, to) = (millis(2_000), millis(2_060));
-    let area = DrawingArea::new(crate::timeline::Window { from, to }, 1_000.0, 300.0, 5);
-    let visible = VisibleItems::new(run.chart(), &area, (from, to), false);
+    let area = DrawingArea::new(Window { from, to }, 1_000.0, 300.0, 5, 0.0);
+    let visible = VisibleItems::new(run.chart(), &area, true);
     let all = visible.arrows.len() + visible.marks.len();
     let mut visited = 1;
     let mut item = beside(&visible, None, false).expect("the last one");
