@@ -29,7 +29,7 @@ use crate::page::common::{opening, preferences};
 use crate::page::embedding::host::{self, handle_calls_while_writing};
 use crate::page::learn::learn_dialog::LearnDialog;
 use crate::page::learn::practice::question_code::QuestionCode;
-use crate::page::learn::{next_task, url_script};
+use crate::page::learn::{next_task, time_view, url_script};
 use crate::page::panels::dock::resize_handle;
 use crate::page::panels::panel::PanelContext;
 use crate::page::panels::rules::worker;
@@ -44,6 +44,7 @@ use raftglass_sim::Micros;
 use raftglass_text as text;
 use raftglass_view::learn::script_start::ScriptStart;
 use std::cell::Cell;
+use std::hint::black_box;
 use std::pin::Pin;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -115,23 +116,28 @@ pub struct Loaded {
     pub panels: Option<Panels>,
 }
 
-fetched_with!(stage, fetch_stage() -> Stage {
-    Stage {
-        create_tools: stage_tools::create,
-        create_narration: narration::create,
-        discard_restart: stage_tools::discard_restart,
-        explain_unreadable: text::unreadable,
-    }
-});
-fetched_with!(lessons, fetch_lessons() -> Lessons {
-    Lessons {
-        extend: lesson_tools::extend,
-        handle_no_run: |empty_state, on| host::handle_no_run(empty_state.problem(), on),
-        handle_calls_while_writing,
-        is_partway: next_task::is_partway,
-        script_errors,
-    }
-});
+const STAGE: Stage = Stage {
+    create_tools: stage_tools::create,
+    create_narration: narration::create,
+    discard_restart: stage_tools::discard_restart,
+    explain_unreadable: text::unreadable,
+};
+const LESSONS: Lessons = Lessons {
+    extend: lesson_tools::extend,
+    handle_no_run: |empty_state, on| host::handle_no_run(empty_state.problem(), on),
+    handle_calls_while_writing,
+    is_partway: next_task::is_partway,
+    script_errors,
+};
+
+fetched_with!(stage, fetch_stage() -> Stage { STAGE });
+fetched_with!(lessons, fetch_lessons() -> Lessons { LESSONS });
+fetched_with!(time, fetch_time() -> time_view::Create {{
+    // These chunks are loaded already. Reaching all of their code keeps the splitter from dividing their files by
+    // what the time view uses, which compresses worse.
+    black_box((STAGE, LESSONS, url_script::read as fn(&Options) -> Fetching));
+    time_view::create
+}});
 fetched_with!(dialogs, fetch_course() -> DrawCourse { LearnDialog::view });
 fetched_with!(panels, fetch_panels() -> Panels {
     Panels {
@@ -205,6 +211,11 @@ async fn fetch(level: Level) -> Option<Loaded> {
         panels = Some(fetch_panels().await.ok()?);
     }
     Some(Loaded { level, stage, lessons, course, panels })
+}
+
+/// Fetches the code of the time view.
+pub fn fetch_time_view() -> time_view::Download {
+    Box::pin(async { fetch_time().await.ok() })
 }
 
 /// Runs a Web Worker's job: either testing a student's program, or searching for runs that violate a safety

@@ -300,7 +300,7 @@ impl LessonTools {
         *context.run.forbidden =
             self.learning.scene().and_then(|scene| scene.forbidden.clone()).unwrap_or_default();
         self.board.refresh(&self.learning, context.run.session.world());
-        self.time_view.refresh(&self.learning, context.run);
+        self.time_view.refresh(&self.learning, context.run, super::lazy::fetch_time_view);
         self.update_page_keys();
     }
 

@@ -49,8 +49,8 @@ pub trait Tools: Any {
         actions::on(subject, world, forbidden).iter().find(|offer| offer.key == Some(key)).map(Msg::from)
     }
 
-    /// Lays out the log view or the time view for a stage of this size, and returns its column of servers. Returns `None` if the
-    /// task has the ring.
+    /// Lays out the log view or the time view for a stage of this size, and returns its column of servers.
+    /// Returns `None` if the task has the ring.
     fn lay_out_board(&mut self, _width: f64, _height: f64) -> Option<Ring> {
         None
     }

@@ -2,7 +2,6 @@
 //! reaches the chunk `time` only through [`Draw`].
 
 use super::board::max_answers;
-use crate::page::common::chunks::fetched_with;
 use crate::page::common::dom::measure::SCENE;
 use crate::page::common::dom::query::{find, set_style};
 use crate::page::common::dom::{site_file, style_sheet};
@@ -17,13 +16,19 @@ use raftglass_view::panels::diagram::{DrawingArea, DrawnFigure, Figure, Story};
 use raftglass_view::stage::board::TextRoom;
 use raftglass_view::stage::geometry::Ring;
 use std::cell::Cell;
+use std::pin::Pin;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::{AttrValue, Html, html};
 
-type Create = fn() -> Box<dyn Draw>;
+pub type Create = fn() -> Box<dyn Draw>;
+/// The download of the chunk `time`, which yields `None` if it fails.
+pub type Download = Pin<Box<dyn Future<Output = Option<Create>>>>;
 
-fetched_with!(time, fetch_time_view() -> Create { Picture::create });
+/// The entry point of the chunk `time`.
+pub fn create() -> Box<dyn Draw> {
+    Box::new(Picture::default())
+}
 
 #[derive(Clone, Copy, Default)]
 enum Code {
@@ -45,13 +50,13 @@ pub struct TimeView {
 impl TimeView {
     /// Shows the time view if the script asks for it. The ring stays for the panels, for a run that differs from its
     /// script, and if the code cannot be fetched.
-    pub fn refresh(&mut self, learning: &Learning, run: &RunState) {
+    pub fn refresh(&mut self, learning: &Learning, run: &RunState, download: fn() -> Download) {
         self.scene = None;
         let scene =
             learning.scene().filter(|scene| scene.details.contains(&Detail::Diagram) && !*run.panels_open);
         let Some((scene, lines)) = scene.zip(learning.lines()) else { return };
         match self.code.get() {
-            Code::NotRequested => self.fetch(run),
+            Code::NotRequested => self.fetch(run, download()),
             Code::Fetching => {}
             Code::Failed => return,
             Code::Loaded(create) => {
@@ -63,12 +68,12 @@ impl TimeView {
         self.scene.insert(scene.clone()).hidden.push(Concept::Ring);
     }
 
-    fn fetch(&self, run: &RunState) {
+    fn fetch(&self, run: &RunState, download: Download) {
         self.code.set(Code::Fetching);
         let (code, on) = (self.code.clone(), run.on.clone());
         spawn_local(async { _ = style_sheet::fetch(&["time.css"]).await });
         spawn_local(async move {
-            match fetch_time_view().await.ok().zip(style_sheet::fetch(&["time.css"]).await) {
+            match download.await.zip(style_sheet::fetch(&["time.css"]).await) {
                 Some((create, ())) => code.set(Code::Loaded(create)),
                 None => {
                     code.set(Code::Failed);
@@ -105,7 +110,7 @@ impl TimeView {
     }
 }
 
-trait Draw {
+pub trait Draw {
     /// Takes the moment to draw. Returns `false` if it is not one of the script's run.
     fn refresh(&mut self, lines: &[Line], scene: &Scene, world: &World) -> bool;
     fn draw(&mut self, width: f64, height: f64);
@@ -125,12 +130,6 @@ struct Picture {
     /// The times at which the present is drawn, and to which it has been moved.
     drawn_at: Micros,
     moved_to: Micros,
-}
-
-impl Picture {
-    fn create() -> Box<dyn Draw> {
-        Box::new(Picture::default())
-    }
 }
 
 impl Draw for Picture {
