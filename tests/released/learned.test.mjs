@@ -49,7 +49,7 @@ test("a series of exam questions goes on with its question", async (t) => {
 test("lessons that were read, challenges that were solved and exam questions that were answered count", async (t) => {
   const { page } = await visit(t, LESSON, "?learn");
   const list = page.getByRole("dialog", { name: "Learn" });
-  await list.getByText("1 of 25 done").waitFor();
+  await list.getByText("1 of 26 done").waitFor();
   await list.getByRole("button", { name: "Continue at step 4" }).waitFor();
   await list.getByRole("button", { name: "Challenges" }).click();
   await list.getByText("solved with 2 actions").waitFor();

@@ -48,7 +48,7 @@ async function showsProgress(page, tab, progress) {
 test("a busy cluster plays until the storage is full, and a reload finds every branch, program and finished lesson", async (t) => {
   const { page, cluster, url } = await openCluster(t, { query: "?learn#learned=split-vote" });
   const visit = (query) => page.goto(url.replace(/\?.*/, query));
-  await page.getByText("1 of 25 done").waitFor();
+  await page.getByText("1 of 26 done").waitFor();
   await visit("?write");
   await workbench(page);
   await new Editor(page).append("// mine");
@@ -83,7 +83,7 @@ test("a busy cluster plays until the storage is full, and a reload finds every b
   await workbench(page);
   await new Editor(page).append(" and more");
   await visit("?speed=10");
-  await showsProgress(page, "Course", "1 of 25 done");
+  await showsProgress(page, "Course", "1 of 26 done");
   await showsProgress(page, "Challenges", "1 of 24 done");
   assert.match((await storage(page))["raftglass/preference/my-raft"], /\/\/ mine and more$/);
 });

@@ -158,7 +158,7 @@ for (const [persist, message, kept] of [["named", "saved as a separate run", 1],
 
 test("a progress link leaves the run in the tab's history entry", async (t) => {
   const { page, url } = await openCluster(t, { query: "?learn#learned=split-vote" });
-  await page.getByRole("dialog", { name: "Learn" }).getByText("1 of 25 done").waitFor();
+  await page.getByRole("dialog", { name: "Learn" }).getByText("1 of 26 done").waitFor();
   assert.equal(page.url(), url.replace(/#.*/, ""));
   assert.deepEqual([`raftglass/1/${await page.evaluate(() => history.state)}/header`], await keys(page, "/header"));
 });

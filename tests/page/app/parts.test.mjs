@@ -65,7 +65,7 @@ test("with open panels, the rest of the program arrives without being asked for,
   await soon(() => asked.some((file) => file.startsWith("later-")), true);
   assert.ok((await cluster.view()).servers.every(({ role }) => role === "follower"));
   const later = pathsOf(DIST, "later");
-  const unasked = (file) => /^(split_(chinese|trace|write)|(search|trace|write|editor|quickjs|backup)-)/.test(file);
+  const unasked = (file) => /^(split_(chinese|time|trace|write)|(search|trace|write|editor|quickjs|backup)-)/.test(file);
   // What parts share lies in chunks: those of the tools come with them, or the inspector below does not open.
   const expected = later.filter((file) => !unasked(file) && !file.startsWith("chunk_"));
   await soon(() => asked.filter((file) => expected.includes(file)).sort(), expected.sort());

@@ -23,7 +23,7 @@ test("an unseen figure is printed in the screen's font, with whole labels", asyn
     const { x, width } = text.getBBox();
     return { text: text.textContent, fontFamily, fontWeight, isWhole: x + width <= text.ownerSVGElement.viewBox.baseVal.width };
   }));
-  const refusal = labels.find(({ text }) => text === "term 1 from index 1");
+  const refusal = labels.find(({ text }) => text === "mismatch at index 4");
   assert.deepEqual([refusal.fontWeight, refusal.fontFamily.split(",")[0]], ["400", "system-ui"]);
   assert.deepEqual(labels.filter(({ isWhole }) => !isWhole), []);
 });

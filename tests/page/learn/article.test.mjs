@@ -224,8 +224,13 @@ test("a figure that cannot run leaves the focus in the form", async (t) => {
 test("the open text is short, and has at most three new words before each figure", async (t) => {
   const { page } = await open(t, "index.html");
   for (const section of await page.locator("section:has(> figure)").all()) {
-    const newWords = await section.locator("p:has(~ figure) dfn").allTextContents();
-    assert.ok(newWords.length <= 3, newWords.join());
+    const wordsAndFigures = await section.locator("p:has(~ figure) dfn, figure").evaluateAll((all) =>
+      all.map((element) => (element.localName === "figure" ? null : element.textContent)));
+    let newWords = [];
+    for (const word of wordsAndFigures) {
+      newWords = word === null ? [] : [...newWords, word];
+      assert.ok(newWords.length <= 3, newWords.join());
+    }
   }
   await page.locator("figure").evaluateAll((figures) => figures.forEach((figure) => figure.replaceChildren()));
   const text = await page.locator("body").innerText();

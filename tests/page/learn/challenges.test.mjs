@@ -123,7 +123,7 @@ test("a get is no read, and nobody waits for a heartbeat of 60 s", async (t) => 
 test("what was done comes along in a link", async (t) => {
   const { page } = await openCluster(t, { query: "?learn#learned=split-vote.elect-s3*4.no-such-thing" });
   const list = page.getByRole("dialog", { name: "Learn" });
-  await list.getByText("1 of 25 done").waitFor();
+  await list.getByText("1 of 26 done").waitFor();
   await list.getByRole("alert").getByText("The end of this link is missing").waitFor();
   await list.getByText("Continue on another device").click();
   const link = await list.getByRole("textbox", { name: "Continue on another device" }).inputValue();
@@ -132,7 +132,7 @@ test("what was done comes along in a link", async (t) => {
   // Here more was done, and with fewer actions: that stays.
   await page.goto("about:blank");
   await page.goto(link.replace(/#.*/, "#learned%3Dfirst-election.elect-s3%2A5)"));
-  await list.getByText("2 of 25 done").waitFor();
+  await list.getByText("2 of 26 done").waitFor();
   assert.equal(await list.getByRole("alert").count(), 0);
   await list.getByRole("button", { name: "Challenges" }).click();
   await list.getByText("solved with 4 actions").waitFor();

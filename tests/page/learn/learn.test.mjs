@@ -16,7 +16,7 @@ const step = (page, number) => advanceUntil(lesson(page).locator(".lesson-card:n
 test("a lesson is read from its card to its end", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?learn&speed=10" });
   const list = page.getByRole("dialog", { name: "Learn" });
-  await list.getByText("0 of 25 done").waitFor();
+  await list.getByText("0 of 26 done").waitFor();
   assert.deepEqual(await violations(page), []);
   await list.getByRole("button", { name: "A split vote" }).click();
   await step(page, 1);
@@ -57,7 +57,7 @@ test("a lesson is read from its card to its end", async (t) => {
   await advanceUntil(lesson(page).getByText("If nobody wins a term, a timeout starts the next."));
   await advanceUntil(lesson(page).getByRole("button", { name: "Exam questions" }));
   await press(page, "All lessons");
-  await list.getByText("1 of 25 done").waitFor();
+  await list.getByText("1 of 26 done").waitFor();
   await page.keyboard.press("Escape");
   await press(page, "Next lesson: Timeouts and latency");
   await advanceUntil(lesson(page).getByText("1 of 7", { exact: true }));
