@@ -172,7 +172,9 @@ test("nothing of the site turns text into markup or code, or names another host"
   // crates/view/src/traces/timeline_svg.rs; and the page's own words, escaped: crates/view/src/panels/rules/survey_histogram.rs.
   // A still picture has a script's title and commands, escaped: crates/view/src/share/picture/still_tests.rs.
   // A storyboard has a script's texts, escaped, in a frame without scripts: crates/view/src/share/storyboard/tests.rs, and above.
+  // The time view has a script's commands, escaped: crates/view/src/panels/diagram/tests/figure.rs.
   assert.deepEqual(found.sort(), [
+    "src/page/learn/time_view.rs: from_html_unchecked",
     "src/page/panels/diagram/painting.rs: set_inner_html",
     "src/page/panels/rules/multi_run_statistics.rs: from_html_unchecked",
     "src/page/share/storyboard.rs: srcdoc",

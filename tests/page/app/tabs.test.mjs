@@ -165,8 +165,9 @@ test("two frames of one tab do not write the same run of it", async (t) => {
   await page.goto(new URL("host.html", url).href);
   const frames = [page.frameLocator("iframe >> nth=0"), page.frameLocator("iframe >> nth=1")];
   const [one, other] = await Promise.all(frames.map(async (frame) => {
-    await refused(frame).or(frame.locator("[data-server]").first()).waitFor();
-    return (await refused(frame).count()) > 0;
+    const refusal = frame.getByRole("heading", { name: "This run is already open" });
+    await refusal.or(frame.locator("[data-server]").first()).waitFor();
+    return (await refusal.count()) > 0;
   }));
   assert.notEqual(one, other, "one of them has the run");
 });
