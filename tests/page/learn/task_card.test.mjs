@@ -86,7 +86,8 @@ test("a lesson has the focus, is played with digits and Enter, and does not narr
   const step = (number) => advanceUntil(page.locator(".lesson-card:not(.passing)").getByText(`${number} of 8`, { exact: true }));
   await step(1);
   await soon(() => cardHasFocus(page), true, passing(page));
-  assert.doesNotMatch(await page.locator(".page").textContent(), /timer is set/);
+  // Only the tooltip of the timeline's mark names those actions.
+  assert.deepEqual(await page.getByText(/timer is set/).evaluateAll((all) => all.map(({ localName }) => localName)), ["title"]);
   await page.keyboard.press("Enter");
   await step(2);
   await page.reload();
