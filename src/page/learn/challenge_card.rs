@@ -135,7 +135,7 @@ fn buttons(view: &ChallengeView, on: &Callback<Msg>) -> Html {
         <>
             // It comes first, so that no button that appears later takes its place.
             if !solved && *hints_shown < hint_count && !view.is_dead_end() {
-                { button(text::hint(hints_shown + 1, hint_count), TaskMsg::Hint) }
+                { hint_button(*hints_shown, hint_count).view(on) }
             } else if !solved && *hints_shown == hint_count {
                 { button(text::WATCH_SOLUTION.to_string(), TaskMsg::Solution) }
             }
@@ -157,4 +157,9 @@ fn buttons(view: &ChallengeView, on: &Callback<Msg>) -> Html {
             { for skip_or_next_button(view).map(|next| next.view(on)) }
         </>
     }
+}
+
+/// Returns the button for the next of `count` hints.
+pub(super) fn hint_button(shown: usize, count: usize) -> Button {
+    Button { number: shown, ..Button::new(text::hint(shown + 1, count), TaskMsg::Hint.into()) }
 }

@@ -92,7 +92,7 @@ impl FigureBar {
                 </ol>
                 <div class="figure-links">
                     if view.shown.is_none() && !is_solved && view.hints.len() < view.hint_count {
-                        { link("", challenges::hint(view.hints.len() + 1, view.hint_count), TaskMsg::Hint) }
+                        { super::challenge_card::hint_button(view.hints.len(), view.hint_count).view(on) }
                     }
                     if view.is_dead_end {
                         { link("start-again", challenges::START_AGAIN.to_string(), start_again()) }

@@ -61,3 +61,11 @@ test("a double click repeats an action whose label has changed", async (t) => {
   await doubleClick(page.getByRole("button", { name: "Switch to dark colours" }));
   assert.equal(await page.locator("html").getAttribute("data-theme"), "light");
 });
+
+test("a double click reveals only one hint", async (t) => {
+  const { page } = await openCluster(t, { query: "?challenge=behind", context: { viewport: { width: 1440, height: 800 } } });
+  const hint = card(page).getByRole("button", { name: /^Hint \d of 3$/ });
+  await advanceUntil(hint);
+  await doubleClick(hint);
+  assert.equal(await hint.innerText(), "Hint 2 of 3");
+});

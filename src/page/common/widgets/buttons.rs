@@ -20,13 +20,15 @@ pub struct Button {
     /// The keyboard shortcut; empty if there is none.
     pub key: &'static str,
     pub msg: Msg,
+    /// The button's place in a series that sends one message, such as hints. A double click presses only one of them.
+    pub number: usize,
 }
 
 impl Button {
     /// Creates an enabled button whose label is also its accessible name.
     pub fn new(label: impl Into<AttrValue>, msg: Msg) -> Button {
         let label = label.into();
-        Button { name: label.clone(), label, tooltip: "", class: "", enabled: true, key: "", msg }
+        Button { name: label.clone(), label, tooltip: "", class: "", enabled: true, key: "", msg, number: 0 }
     }
 
     /// Creates the button for an action. If that is disabled, the button says why.
@@ -46,15 +48,16 @@ impl Button {
     }
 
     pub fn view(self, on: &Callback<Msg>) -> Html {
-        let Button { label, name, tooltip, class, enabled, msg, .. } = self;
+        let Button { label, name, tooltip, class, enabled, msg, number, .. } = self;
         if exits::is_disabled(&msg) {
             return Html::default();
         }
         // A button that says why it is disabled has to take clicks and the focus.
         let has_reason = matches!(msg, Msg::BriefNotice(_));
+        let action = format!("{}{number}", msg.action());
         html! {
             <button type="button" {class} aria-label={name} title={tooltip} disabled={!enabled && !has_reason}
-                aria-disabled={has_reason.then_some("true")} data-action={msg.action()} onclick={on_click(on, msg)}>
+                aria-disabled={has_reason.then_some("true")} data-action={action} onclick={on_click(on, msg)}>
                 { label }
             </button>
         }
