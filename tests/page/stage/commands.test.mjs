@@ -57,7 +57,7 @@ test("a command that nobody understands is refused with what would be one", asyn
 test("without a leader a client waits, and its command commits after the election", async (t) => {
   const { cluster } = await openCluster(t, { query: "?paused&speed=10&seed=5" });
   await cluster.send("set x 5");
-  await cluster.answered(/^set x 5: c1 waits for a reply/);
+  await cluster.answered(/^set x 5: the client waits for a reply/);
   assert.deepEqual((await cluster.view()).servers.map(({ lastIndex }) => lastIndex), [0, 0, 0, 0, 0]);
   await cluster.play();
   await cluster.answered(/^set x 5: ok \(committed at index \d+ after/);

@@ -59,7 +59,7 @@ test("the keyboard reaches a server's card, the field for commands and a link, a
   await page.keyboard.press("/");
   await page.keyboard.type("set name raft");
   await page.keyboard.press("Enter");
-  await cluster.answered(/^set name raft: c1 waits for a reply/);
+  await cluster.answered(/^set name raft: the client waits for a reply/);
   await page.keyboard.press("Escape");
   await page.locator('[data-link="S1-S2"] .link-hit').press("Enter");
   await card(page).getByRole("button", { name: /^Cut/ }).last().click();
