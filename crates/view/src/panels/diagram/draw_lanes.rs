@@ -11,6 +11,8 @@ use raftglass_text::{DISCONNECTED, traces};
 
 /// The height of a lane in which icons have their natural size, in CSS pixels.
 const ICON_BAND: f64 = 19.0;
+/// Half the width of a violation's icon, in CSS pixels.
+const VIOLATION_REACH: f64 = 8.0;
 
 /// Returns the CSS class of a period in which a server has this state.
 pub(super) fn state_class(state: State) -> &'static str {
@@ -147,6 +149,7 @@ impl LaneSigns<'_> {
     fn draw(&self) -> String {
         let (area, sizes) = (self.canvas.area, self.canvas.area.sizes);
         let (y, signs, edges) = (area.y(self.lane.server), self.all(), self.edges());
+        let violations = self.violations();
         let mut svg = String::new();
         // The horizontal ranges that the signs take up with their words.
         let mut taken: Vec<(f64, f64)> = Vec::new();
@@ -155,7 +158,15 @@ impl LaneSigns<'_> {
             let gap = if sign.kind.is_some() { sizes.band * 0.1 } else { sizes.label * 0.3 };
             let (mut left, mut right) = (sign.x - reach, sign.x + reach);
             let next = signs.get(number + 1).map_or(f64::MAX, |next| next.x - next.reach(sizes.band));
-            let limit = edges.iter().copied().filter(|edge| *edge > sign.x + 1.0).fold(next, f64::min);
+            let mut limit = edges.iter().copied().filter(|edge| *edge > sign.x + 1.0).fold(next, f64::min);
+            // The words begin after a violation that touches the sign, and end before any other.
+            for &(from, to) in &violations {
+                if from <= right + gap {
+                    right = right.max(to);
+                } else {
+                    limit = limit.min(from);
+                }
+            }
             let is_last = sign.x + 1.0 >= area.visible_x(self.canvas.chart.to);
             let mut inner = sign.icon(y, sizes.band);
             if let Some(words) =
@@ -172,7 +183,8 @@ impl LaneSigns<'_> {
                 // A vote without its candidate says nothing, so the name moves to the other side.
                 let start = left - gap - words.width(sign.size);
                 let is_free = start > taken.last().map_or(sizes.left, |last| last.1)
-                    && !edges.iter().any(|edge| (start..sign.x - 1.0).contains(edge));
+                    && !edges.iter().any(|edge| (start..sign.x - 1.0).contains(edge))
+                    && violations.iter().all(|(from, to)| *to <= start || left - gap <= *from);
                 let is_follower = self
                     .lane
                     .stretches
@@ -187,8 +199,18 @@ impl LaneSigns<'_> {
             taken.push((left, right));
             svg += &in_term("dg-sign", sign.term, &inner);
         }
-        svg += &self.heartbeats(taken, &edges);
+        svg += &self.heartbeats([taken, violations].concat(), &edges);
         format!("<g data-signs=\"{}\">{svg}</g>", self.lane.server)
+    }
+
+    /// Returns the horizontal ranges of the violations' icons, from left to right. They lie on top of the signs.
+    fn violations(&self) -> Vec<(f64, f64)> {
+        let marks = self.canvas.visible.marks.iter().map(|drawn| drawn.what);
+        let own =
+            marks.filter(|mark| mark.server == Some(self.lane.server) && mark.sign == MarkKind::Violation);
+        own.map(|mark| self.canvas.area.x(mark.at))
+            .map(|x| (x - VIOLATION_REACH, x + VIOLATION_REACH))
+            .collect()
     }
 
     /// Returns the x coordinates that no word crosses: changes of the lane, folds, and both of its ends.

@@ -13,10 +13,11 @@ fn view(run: &Run, from: u64, to: u64) -> Viewport {
 
 #[cfg(not(target_arch = "wasm32"))]
 mod as_xml {
-    use super::super::super::{DiagramView, Origin, export};
+    use super::super::super::markup::Words;
+    use super::super::super::{DiagramView, MarkKind, Origin, export};
     use super::*;
     use raftglass_raft::Kind;
-    use roxmltree::Document;
+    use roxmltree::{Document, Node};
 
     fn origin(modified: Option<&str>) -> Origin {
         let modified = modified.map(str::to_owned);
@@ -73,6 +74,39 @@ mod as_xml {
             assert!(
                 colours != ["none"; 2] && colours.iter().all(|it| *it == "none" || it.starts_with('#')),
                 "{node:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_violation_covers_no_word_in_its_lane() {
+        let mut run = run_with_faults(7);
+        let events: Vec<_> = run.world.since(0).cloned().collect();
+        for event in events.iter().step_by(events.len() / 150) {
+            run.world.members().iter().for_each(|server| run.builder.accuse(server, event));
+        }
+        let area = DrawingArea::new(view(&run, 0, 7_000).window, 20_000.0, 300.0, 5, 0.0);
+        let visible = VisibleItems::new(run.chart(), &area, true);
+        let file = format!("<svg>{}</svg>", content(run.chart(), &area, &visible, &Options::default()));
+        let document = Document::parse(&file).expect("it is XML");
+        let marks = visible.marks.iter().map(|drawn| drawn.what);
+        let icons: Vec<f64> =
+            marks.filter(|mark| mark.sign == MarkKind::Violation).map(|mark| area.x(mark.at)).collect();
+        let lanes = document.descendants().filter(|node| node.has_attribute("data-signs"));
+        let is_outside_cell = |node: &Node| node.parent().is_some_and(|it| !it.has_attribute("data-mark"));
+        let texts = lanes.flat_map(|lane| lane.descendants()).filter(|node| node.has_tag_name("text"));
+        let texts: Vec<Node> = texts.filter(is_outside_cell).collect();
+        assert!(icons.len() > 100 && texts.len() > 100);
+        for text in texts {
+            let [x, size] =
+                ["x", "font-size"].map(|name| text.attribute(name).unwrap().parse::<f64>().unwrap());
+            let words: String = text.descendants().filter(Node::is_text).filter_map(|it| it.text()).collect();
+            let (width, class) = (Words::plain(&words).width(size), text.attribute("class").unwrap());
+            let share = [("dg-middle", 0.5), ("dg-end", 1.0)].into_iter().find(|(it, _)| class.contains(it));
+            let left = x - width * share.map_or(0.0, |(_, share)| share);
+            assert!(
+                !icons.iter().any(|icon| (left - 7.5..left + width + 7.5).contains(icon)),
+                "{words} at {x}"
             );
         }
     }
