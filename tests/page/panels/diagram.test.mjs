@@ -349,3 +349,11 @@ test("on a phone it fits, and fingers move it", async (t) => {
   await until(page, ({ from }) => from < near.from, "a drag");
   assert.deepEqual(await violations(page), []);
 });
+
+test("the lanes' labels name the terms of the present, like the ring", async (t) => {
+  const query = `?paused&at=500&panels=details;diagram&script=${encodeURIComponent(SUCCESSION)}`;
+  const { page } = await openCluster(t, { query, context: { viewport: { width: 1440, height: 900 } } });
+  await until(page, ({ arrows }) => arrows.length > 0, "arrows");
+  await settled(page);
+  assert.deepEqual(await page.locator(".dg-name span").allTextContents(), ["term 1", "term 2", "term 2", "term 2", "term 2"]);
+});

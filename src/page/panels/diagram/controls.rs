@@ -85,7 +85,10 @@ pub fn lane_labels(run: &RunState, visible: Option<(DiagramView, DrawingArea)>) 
     let compact = visible.as_ref().is_none_or(|(_, area)| area.lane() < TWO_LINE_MIN_HEIGHT);
     let is_below_terms = visible.as_ref().is_some_and(|(_, area)| area.sizes.strip > 0.0);
     let label = |server| {
-        let state = visible.as_ref().map(|(diagram, area)| diagram.lane_label(server, area.window));
+        let state = visible.as_ref().map(|(diagram, area)| {
+            // The labels agree with the ring while the present is in sight.
+            diagram.lane_label(server, run.session.now().clamp(area.window.from, area.window.to))
+        });
         let (class, term) = state.unwrap_or(("", Term::ZERO));
         LaneLabel {
             server,

@@ -158,14 +158,12 @@ impl<'a> DiagramView<'a> {
         }
     }
 
-    /// Returns the CSS class of a server's role and its term, for the lane's label. They are taken at the
-    /// window's left edge, but in the overview at the right edge, since no server has a role at the start of
-    /// a run.
+    /// Returns the CSS class of a server's role and its term at the time `at`, for the lane's label.
     #[must_use]
-    pub fn lane_label(&self, server: ServerId, window: Window) -> (&'static str, Term) {
+    pub fn lane_label(&self, server: ServerId, at: Micros) -> (&'static str, Term) {
         let stretch = match self {
-            DiagramView::Near(chart) => chart.stretch(server, window.from),
-            DiagramView::Far(overview) => overview.at(server, window.to),
+            DiagramView::Near(chart) => chart.stretch(server, at),
+            DiagramView::Far(overview) => overview.at(server, at),
         };
         stretch.map_or(("", Term::ZERO), |stretch| (state_class(stretch.state), stretch.term))
     }

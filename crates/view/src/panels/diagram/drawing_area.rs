@@ -67,7 +67,7 @@ impl DrawingArea {
     /// The height of the time axis of the panel and of traces, in CSS pixels.
     pub const AXIS: f64 = 24.0;
     /// The height of the panel's strip of terms, in CSS pixels.
-    pub const STRIP: f64 = 18.0;
+    pub const STRIP: f64 = 20.0;
     /// The margin above the first server's row, in CSS pixels.
     pub(super) const TOP: f64 = 8.0;
     /// The minimum height of a row of the panel, in CSS pixels.

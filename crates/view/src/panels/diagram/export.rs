@@ -61,7 +61,7 @@ fn write_file(svg: &mut String, diagram: &DiagramView, view: &Viewport, origin: 
     for server in diagram.servers() {
         let y = TOP_MARGIN + area.y(server);
         *svg += &Words::bold(server).at("", (16.0, y - 5.0), 16.0);
-        let (_, term) = diagram.lane_label(server, view.window);
+        let (_, term) = diagram.lane_label(server, view.window.to);
         if term > Term::ZERO {
             *svg += &Words::plain(text::term(term)).at("dg-soft", (16.0, y + 12.0), FONT);
         }
