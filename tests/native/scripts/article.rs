@@ -4,7 +4,9 @@ use super::golden::parse;
 use expect_test::expect_file;
 use raftglass::script::{Challenge, Line, Script, run};
 use raftglass_text::{chinese, set_language};
-use raftglass_view::share::picture::still_of_script;
+use raftglass_view::learn::scene::Scene;
+use raftglass_view::panels::diagram::{Figure, Story};
+use raftglass_view::share::picture::{still_of_figure, still_of_script};
 use std::fs;
 use std::path::Path;
 
@@ -40,17 +42,23 @@ fn every_goal_is_reached_with_the_buttons_in_both_languages() {
     assert!(figures.iter().all(|figure| (1..=3).contains(&figure.buttons.len()) && figure.goals.len() <= 3));
 }
 
-/// The guide shows the English picture below its script. `UPDATE_EXPECT=1` renews both.
+/// The guide shows the English picture below its script. `UPDATE_EXPECT=1` renews all four files.
 #[test]
 fn the_pictures_of_the_three_timers_are_those_of_the_guide_s_script() {
     let guide = include_str!("../../../docs/guides/writing-lessons.md");
     let text =
         guide.split("```").find_map(|block| block.strip_prefix("raftglass\n// Three timers\n")).unwrap();
     let script = Script::parse(text).unwrap();
-    let draw = || still_of_script(&run(&script).unwrap(), &script, true, None).svg;
-    expect_file!["../../../www/learn/raft/figures/three-timers.svg"].assert_eq(&draw());
-    set_language(Some(chinese::catalogue()));
-    expect_file!["../../../www/learn/raft/figures/zh/three-timers.svg"].assert_eq(&draw());
+    let (world, story) = (run(&script).unwrap(), Story::of(&script.lines).unwrap());
+    for (folder, language) in [("figures", None), ("figures/zh", Some(chinese::catalogue()))] {
+        set_language(language);
+        let wide = still_of_script(&world, &script, true, None);
+        let figure = Figure::new(&story, &world, &Scene::at_end(&script, &world)).unwrap();
+        let narrow = still_of_figure(&figure, (358.0, 280.0), wide.title);
+        for (name, svg) in [("three-timers", wide.svg), ("three-timers-narrow", narrow.svg)] {
+            expect_file![format!("../../../www/learn/raft/{folder}/{name}.svg")].assert_eq(&svg);
+        }
+    }
     set_language(None);
 }
 

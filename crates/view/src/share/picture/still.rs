@@ -120,7 +120,7 @@ pub fn still_of_scene(world: &World, scene: &Scene, view: &ScriptView) -> Pictur
     let Drawn { markup, style, description, width, height } = match view {
         ScriptView::Logs(plan) => board::draw(world, &frame, reason.as_ref(), scene, *plan),
         ScriptView::Time(story) if let Some(figure) = Figure::new(story, world, scene) => {
-            Drawn::diagram(&figure, reason.map(|reason| reason.words(world.members())))
+            Drawn::diagram(&figure, DIAGRAM_SIZE, reason.map(|reason| reason.words(world.members())))
         }
         _ => Drawn::cluster(world, &frame, reason.as_ref(), scene),
     };
@@ -171,6 +171,14 @@ pub fn still_of_step(
     Ok(still_of_scene(&world, &Scene { title, ..scene }, &ScriptView::of(&script.lines)))
 }
 
+/// Renders a moment of the time view at a size in CSS pixels, such as a phone's.
+#[must_use]
+pub fn still_of_figure(figure: &Figure, size: (f64, f64), title: String) -> Picture {
+    let Drawn { markup, style, description, width, height } = Drawn::diagram(figure, size, None);
+    let header = svg::header(width, height, &title, &description.join(" "));
+    finish(&format!("{header}{markup}</svg>\n"), &style, title)
+}
+
 fn finish(markup: &str, own_style: &str, title: String) -> Picture {
     Picture { svg: with_attributes(markup, own_style), title, millis: 0 }
 }
@@ -194,8 +202,8 @@ pub(super) struct Drawn {
 
 impl Drawn {
     /// Draws the time view, with the words of a `reason` below it.
-    fn diagram(figure: &Figure, reason: Option<ReasonWords>) -> Drawn {
-        let DrawnFigure { mut svg, area } = figure.draw(DIAGRAM_SIZE.0, DIAGRAM_SIZE.1);
+    fn diagram(figure: &Figure, size: (f64, f64), reason: Option<ReasonWords>) -> Drawn {
+        let DrawnFigure { mut svg, area } = figure.draw(size.0, size.1);
         let (width, mut height) = (area.width as i32, area.height as i32 + 4);
         if let Some(words) = reason {
             let inset = SIDE_MARGIN + disks::PADDING;
