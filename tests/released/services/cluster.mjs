@@ -40,12 +40,20 @@ export class Cluster {
     return cluster;
   }
 
+  /** Runs the step `create` or `replace` of `program` for the server with this number. */
+  async prepare(step, number, program) {
+    await promisify(execFile)(program, [step, ...this.#options(number)], { cwd: this.folder });
+  }
+
+  #options(number) {
+    const peers = SERVERS.filter((peer) => peer !== number).map((peer) => `${peer}=${this.addresses[peer - 1]}`);
+    return ["--id", `${number}`, "--listen", this.addresses[number - 1], "--peers", peers.join(), "--data", `S${number}`];
+  }
+
   /** Starts `program` as the server with this number, after killing the previous one. */
   async start(number, program) {
     await this.kill(number);
-    const peers = SERVERS.filter((peer) => peer !== number).map((peer) => `${peer}=${this.addresses[peer - 1]}`);
-    const args = ["--id", `${number}`, "--listen", this.addresses[number - 1], "--peers", peers.join(), "--data", `S${number}`];
-    const child = spawn(program, args, { cwd: this.folder, stdio: ["ignore", "ignore", "inherit"] });
+    const child = spawn(program, this.#options(number), { cwd: this.folder, stdio: ["ignore", "ignore", "inherit"] });
     this.#servers.set(number, { child, closed: once(child, "close") });
   }
 

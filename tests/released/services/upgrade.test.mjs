@@ -15,6 +15,7 @@ test("a counter continues through a rolling upgrade and a rollback, for old and 
       for (const number of SERVERS) assert.equal(await cluster.ask(client, [number], "get x"), `${count}`, `S${number}`);
     }
   }
+  for (const number of SERVERS) await cluster.prepare("create", number, OLD);
   for (const number of SERVERS) await cluster.start(number, OLD);
   await assertAllCount();
   for (const program of [NEW, OLD]) {
