@@ -7,6 +7,7 @@ mod fault_injection;
 mod tcp;
 mod tcp_clients;
 pub mod tcp_cluster;
+mod tcp_data_directory;
 mod tcp_divergence;
 mod tcp_first_start;
 mod tcp_handle;

@@ -206,8 +206,8 @@ fn interrupted_creation_can_be_repeated() {
     let new: [&[(&str, &str)]; 9] = [
         &[],
         &[("lock", "")],
-        &[("lock", ""), ("log.new", "raftglass lo")],
-        &[("lock", ""), ("member.new", "S1 o")],
+        &[("lock", ""), ("log.raftglass-temp", "raftglass lo")],
+        &[("lock", ""), ("member.raftglass-temp", "S1 o")],
         &[("lock", ""), ("member", "S1 of S1\nnew\n")],
         &[("lock", ""), ("member", "S1 of S1\n")],
         &[("lock", ""), ("member", "S1 of S1\n"), ("log.new", "raftglass lo")],

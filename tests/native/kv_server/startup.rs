@@ -155,7 +155,7 @@ fn reports_failure_to_store_cluster_id() {
     server.kill();
     // An earlier version wrote the member file without a cluster ID.
     fs::write(single.data().join("member"), "S1 of S1\n").unwrap();
-    fs::create_dir(single.data().join("member.new")).unwrap();
+    fs::create_dir(single.data().join("member.raftglass-temp")).unwrap();
     let (status, log) = single.start().wait_for_exit();
     let expected = format!("S1: stopped: cannot write to {}: member: ", single.data().display());
     assert!(status.code() == Some(1) && log.contains(&expected), "{status}: {log}");

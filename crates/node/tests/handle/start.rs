@@ -246,7 +246,7 @@ fn start_keeps_copies_of_the_log() {
         fs::write(directory.join(name), &log).unwrap();
     }
     assert_eq!(single(FileDisk::open(&directory)).propose("y").wait(), Ok(2));
-    assert_eq!(LogFile::open(&directory).unwrap().foreign(), [&copies[..5], &["member"]].concat());
+    assert_eq!(LogFile::open(&directory).unwrap().foreign(), [&copies[..], &["member"]].concat());
     // They also survive the refused start after a loss of the log.
     fs::remove_file(directory.join("log")).unwrap();
     assert_refused(config(1, 1), &LocalNetwork::new(), FileDisk::open(&directory), "missing or damaged");

@@ -403,6 +403,6 @@ fn version_1_file_is_upgraded_unless_the_disk_is_full() {
         }
         let first = if has_space { "raftglass log 2 flushed " } else { "raftglass log 1\n" };
         assert!(directory.read("log").unwrap().starts_with(first.as_bytes()));
-        assert!(!directory.names().unwrap().contains(&"log.new".to_owned()));
+        assert!(!directory.names().unwrap().contains(&"log.raftglass-temp".to_owned()));
     }
 }

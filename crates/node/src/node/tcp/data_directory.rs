@@ -7,7 +7,7 @@ use super::settings::Settings;
 use crate::store::{LogFile, OpenError, member_format};
 use raftglass_raft::{Durable, Index, Log, Term, Write};
 
-/// The files beside the log. Versions 0.4 to 0.9 wrote `upgrade`, which stays for a rollback.
+/// The files beside the log. Versions 0.4 to 0.9 wrote `upgrade`, which is ignored.
 const KNOWN_FILES: [&str; 2] = [member_format::FILE_NAME, "upgrade"];
 
 impl Settings {
@@ -81,8 +81,7 @@ pub(super) fn recover(settings: &Settings) -> Result<(LogFile, Durable, Member),
 
 fn warn_about_unknown_files(settings: &Settings, file: &LogFile) {
     let names = file.foreign().iter().map(String::as_str);
-    let unknown: Vec<&str> =
-        names.filter(|name| !KNOWN_FILES.contains(&name.strip_suffix(".new").unwrap_or(name))).collect();
+    let unknown: Vec<&str> = names.filter(|name| !KNOWN_FILES.contains(name)).collect();
     if !unknown.is_empty() {
         let line = format!("unknown files in {}: {}", settings.data.display(), unknown.join(", "));
         settings.journal.log(Level::Warn, settings.id, line);

@@ -14,6 +14,7 @@ use super::server_log::{self, Journal, Level};
 use super::service::{ClientRequest, TextService};
 use super::wrapped_stream::{Stream, Wrapper};
 use crate::runtime::panics::catch_panic;
+use crate::store::{StorageError, storage_error};
 use raftglass_raft::ServerId;
 use std::collections::BTreeMap;
 use std::io::{self, BufRead as _, BufReader, ErrorKind};
@@ -175,8 +176,9 @@ impl<S: TextService + 'static> Acceptor<S> {
         let peer = handshake.from;
         let last_contact =
             self.last_contact.get(&peer).ok_or_else(|| invalid_data(format!("{peer} is not a peer")))?;
-        let record_error = |error| invalid_data(format!("cannot record {peer} in the member file: {error}"));
-        self.member.record_met(peer).map_err(record_error)?;
+        if let Err(error) = self.member.record_met(peer) {
+            return Err(self.report_unrecorded(peer, &error, stream.get_mut()));
+        }
         stream.get_mut().write_line(WELCOME)?;
         self.recent_errors.clear();
         last_contact.record_handshake();
@@ -196,6 +198,17 @@ impl<S: TextService + 'static> Acceptor<S> {
             }
             self.send_event(Event::Packet(packet))?;
         }
+    }
+
+    /// Sends `peer` the reason why it could not be recorded, and returns that reason. A full disk also stops the
+    /// server, as it does at any other write. Other errors, such as a lack of file descriptors, may pass.
+    fn report_unrecorded(&self, peer: ServerId, error: &io::Error, stream: &mut Stream) -> io::Error {
+        let reason = format!("{} cannot record {peer} in its data directory: {error}", self.identity.id);
+        let _ = stream.write_line(&reason);
+        if storage_error("", error) == StorageError::Full {
+            let _ = self.send_event(Event::DiskFailed(StorageError::Full));
+        }
+        invalid_data(reason)
     }
 
     /// Serves a client's requests, one at a time.

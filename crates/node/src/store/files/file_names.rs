@@ -17,8 +17,11 @@ const BLOCK_FILE_PREFIX: &str = "log-";
 /// Prefix of the storage key of a block of log entries. The index of the block's first entry follows.
 const BLOCK_KEY_PREFIX: &str = "log/";
 
-/// Suffix of a temporary file, which is renamed into place once it is complete.
-const TEMP_SUFFIX: &str = ".new";
+/// Suffix of a temporary file, which is renamed into place once it is complete. No operator would choose it for a copy.
+const TEMP_SUFFIX: &str = ".raftglass-temp";
+
+/// Suffix of the temporary files that releases up to 0.10.0 may have left.
+const OLD_TEMP_SUFFIX: &str = ".new";
 
 /// The kind of a file in a data directory.
 pub(super) enum FileKind {
@@ -34,7 +37,7 @@ pub(super) enum FileKind {
 
 /// Classifies a file by its name.
 pub(super) fn classify(file: &str) -> FileKind {
-    match (key_of(file), file.strip_suffix(TEMP_SUFFIX).and_then(key_of)) {
+    match (key_of(file), file.strip_suffix(OLD_TEMP_SUFFIX).and_then(key_of)) {
         (Some(key), _) => FileKind::Cell(key),
         (None, Some(_)) => FileKind::Temporary,
         (None, None) if file == LOCK => FileKind::Lock,
@@ -45,7 +48,7 @@ pub(super) fn classify(file: &str) -> FileKind {
 /// Returns whether `file` is a block or a temporary file of the first release. The name alone does not tell,
 /// because an operator may call a copy `log-20270101`. A file that cannot be read does not count.
 pub(super) fn is_own_file(directory: &impl Directory, file: &str) -> bool {
-    let name = file.strip_suffix(TEMP_SUFFIX).unwrap_or(file);
+    let name = file.strip_suffix(OLD_TEMP_SUFFIX).unwrap_or(file);
     let start = match key_of(name).map(|key| Key::parse(&key)) {
         Some(Key::Block(start)) => start,
         Some(Key::State) => return name != file,
@@ -76,8 +79,13 @@ pub(super) fn file_name_of(key: &str) -> Option<String> {
 }
 
 /// Returns the name of the temporary file to which `file` is written first.
-pub(super) fn temp_name_of(file: &str) -> String {
+pub(crate) fn temp_name_of(file: &str) -> String {
     format!("{file}{TEMP_SUFFIX}")
+}
+
+/// Returns whether `file` is left from an interrupted write. The repeated write replaces it.
+pub(super) fn is_temp_name(file: &str) -> bool {
+    file.ends_with(TEMP_SUFFIX)
 }
 
 fn key_of(file: &str) -> Option<Arc<str>> {

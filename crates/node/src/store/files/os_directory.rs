@@ -3,7 +3,7 @@
 use super::file_names::LOCK;
 use super::{Directory, OpenError, member_format};
 use crate::store::key::{LOG, STATE};
-use std::fs::{self, File, OpenOptions, TryLockError};
+use std::fs::{self, DirBuilder, File, OpenOptions, TryLockError};
 use std::io::{self, BufRead, BufReader, ErrorKind, Seek as _, SeekFrom, Write as _};
 use std::path::{self, Path, PathBuf};
 
@@ -51,12 +51,13 @@ impl OsDirectory {
     }
 
     /// Creates the directory at `path` and its parents if necessary, and locks it. Its contents are not checked.
+    /// On Unix, a new directory gets mode 700, and each new file in it 600.
     ///
     /// # Errors
     /// Returns [`OpenError::InUse`] if it is already locked, or [`OpenError::Failed`] if it or its lock file
     /// cannot be created.
     pub fn create(path: &Path) -> Result<OsDirectory, OpenError> {
-        create_dir_durably(path).map_err(|error| OpenError::failed(path, error))?;
+        create_dir_durably(path, &private_directory()).map_err(|error| OpenError::failed(path, error))?;
         OsDirectory::lock(path)
     }
 
@@ -128,7 +129,7 @@ impl Directory for OsDirectory {
     }
 
     fn write(&mut self, name: &str, bytes: &[u8]) -> io::Result<File> {
-        let mut file = File::create(self.path.join(name))?;
+        let mut file = create_private_file(&self.path.join(name))?;
         file.write_all(bytes)?;
         Ok(file)
     }
@@ -196,11 +197,33 @@ impl Directory for OsDirectory {
     }
 }
 
+/// Creates or truncates a file. On Unix, only the owner can access a new one.
+pub(crate) fn create_private_file(path: &Path) -> io::Result<File> {
+    private_options().write(true).create(true).truncate(true).open(path)
+}
+
+fn private_options() -> OpenOptions {
+    #[cfg_attr(not(unix), expect(unused_mut))]
+    let mut options = File::options();
+    #[cfg(unix)]
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+    options
+}
+
+/// Returns a builder for a directory that, on Unix, only its owner can access.
+fn private_directory() -> DirBuilder {
+    #[cfg_attr(not(unix), expect(unused_mut))]
+    let mut builder = DirBuilder::new();
+    #[cfg(unix)]
+    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+    builder
+}
+
 /// Returns the options for a file that stays open. On Windows, it cannot be removed, renamed or replaced until it is
 /// closed, even by this process.
 fn long_lived_options() -> OpenOptions {
     #[cfg_attr(not(windows), expect(unused_mut))]
-    let mut options = File::options();
+    let mut options = private_options();
     #[cfg(windows)]
     {
         const FILE_SHARE_READ: u32 = 1;
@@ -213,7 +236,7 @@ fn long_lived_options() -> OpenOptions {
 
 /// Creates a directory and its parents durably. Otherwise a power loss could remove it, and the server would
 /// appear new.
-fn create_dir_durably(path: &Path) -> io::Result<()> {
+fn create_dir_durably(path: &Path, builder: &DirBuilder) -> io::Result<()> {
     let parent = match path.parent() {
         Some(parent) if parent != Path::new("") => parent,
         _ => Path::new("."),
@@ -224,8 +247,9 @@ fn create_dir_durably(path: &Path) -> io::Result<()> {
         let _ = File::open(parent).and_then(|parent| sync_directory(&parent));
         return Ok(());
     }
-    create_dir_durably(parent)?;
-    match fs::create_dir(path) {
+    // Other users' servers may share the parents.
+    create_dir_durably(parent, &DirBuilder::new())?;
+    match builder.create(path) {
         Err(error) if error.kind() == ErrorKind::AlreadyExists && !path.is_dir() => Err(not_a_directory()),
         Err(error) if error.kind() != ErrorKind::AlreadyExists => Err(error),
         _ if cfg!(unix) => sync_directory(&File::open(parent)?),
