@@ -52,7 +52,7 @@ impl Client {
     /// the value is `not found`.
     ///
     /// # Errors
-    /// Returns [`NoAnswer`] if the cluster does not reply in time. Servers up to version 0.3 refuse the request.
+    /// Returns [`NoAnswer`] if the cluster does not reply in time.
     pub fn lookup(&mut self, key: String, timeout: Duration) -> Result<Option<String>, NoAnswer> {
         let reply = self.line_client.ask(&format!("{LOOKUP_PREFIX}{}", Command::Get { key }), timeout)?;
         Ok(reply.strip_prefix(VALUE_PREFIX).map(String::from))

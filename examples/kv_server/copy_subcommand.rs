@@ -23,8 +23,7 @@ pub fn copy(data: &[PathBuf], quorum: Quorum, target: Target) -> Result<usize, B
     let mut client = Client::new(ClientId(random_number()), servers).for_cluster(cluster);
     // A read binds the client to a cluster, and selects a server that has applied every acknowledged write.
     client.ask(Command::Get { key: "x".into() }, timeout)?;
-    let name =
-        client.cluster().ok_or("these servers do not report their cluster's name: upgrade them first")?;
+    let name = client.cluster().ok_or("these servers do not report their cluster's name")?;
     if let Some(directory) = data.iter().find(|directory| source_cluster(directory) == Some(name)) {
         let directory = directory.display();
         return Err(format!(

@@ -119,14 +119,7 @@ fn send_command(client: &mut Client, timeout: Duration, command: Command) -> Res
     }
     // The stored value could itself be the text of the "not found" reply.
     let Command::Get { key } = command else { return Ok((reply, EXIT_NOT_FOUND)) };
-    let value = match client.lookup(key.clone(), timeout) {
-        // For an older server, a compare-and-swap that changes nothing distinguishes the two cases.
-        Err(NoAnswer::Refused(_)) => {
-            let probe = Command::Cas { key, old: not_found.clone(), new: not_found.clone() };
-            (client.ask(probe, timeout)? == Answer::Ok.to_string()).then_some(not_found)
-        }
-        result => result?,
-    };
+    let value = client.lookup(key, timeout)?;
     Ok(value.map_or((reply, EXIT_NOT_FOUND), |value| (value, 0)))
 }
 

@@ -1,4 +1,4 @@
-//! Tests of the TCP clients' limits, and of their behaviour during upgrades and leader changes.
+//! Tests of the TCP clients' limits, and of their behaviour with wrong addresses and leader changes.
 
 use super::tcp_cluster::{Cluster, TIMEOUT, wait_for};
 use super::tcp_divergence::counter;
@@ -15,24 +15,20 @@ use std::time::Duration;
 
 const NAME: &str = "52b0c6a1f3d94e77";
 
-/// Starts a mock server that gives fixed replies to the request for the cluster's name, to `status`, and to
+/// Starts a mock server that gives fixed replies to the request for the cluster's name, and to
 /// any other line. Returns its address.
-fn mock_server(cluster: String, status: &'static str, other: &'static str) -> String {
-    slow_mock_server(cluster, status, other, Duration::ZERO)
+fn mock_server(cluster: String, other: &'static str) -> String {
+    slow_mock_server(cluster, other, Duration::ZERO)
 }
 
 /// Starts a [`mock_server`] that takes `delay` for each reply.
-fn slow_mock_server(cluster: String, status: &'static str, other: &'static str, delay: Duration) -> String {
+fn slow_mock_server(cluster: String, other: &'static str, delay: Duration) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap().to_string();
     let serve = move || {
         for stream in listener.incoming().flatten() {
             for line in BufReader::new(&stream).lines().map_while(Result::ok).skip(1) {
-                let reply = match &*line {
-                    "\0cluster" => &*cluster,
-                    "status" => status,
-                    _ => other,
-                };
+                let reply = if line == "\0cluster" { &*cluster } else { other };
                 thread::park_timeout(delay);
                 let _ = (&stream).write_all(format!("{reply}\n").as_bytes());
             }
@@ -43,17 +39,10 @@ fn slow_mock_server(cluster: String, status: &'static str, other: &'static str, 
 }
 
 #[test]
-fn client_follows_a_redirect_of_its_cluster_to_a_leader_of_an_earlier_version() {
-    let old = |status, reply| mock_server("bad a line cannot contain a zero byte".into(), status, reply);
-    let upgraded = mock_server(format!("done {NAME}"), "done S1 follower term 4 applied 9", "redirect S2");
-    // The second address belongs to another cluster, whose leader has another ID.
-    let stranger = old("done S3 leader term 2 applied 5", "done wrong cluster");
-    let leader = old("done S2 leader term 4 applied 9", "done ok");
-    let mut client = LineClient::new([upgraded, stranger, leader.clone()]);
-    assert_eq!(client.ask("set y 1", TIMEOUT).as_deref(), Ok("ok"));
-
-    let mut client = LineClient::new([leader]).for_cluster(NAME.parse().unwrap());
-    assert!(client.ask("set y 1", Duration::from_millis(300)).is_err(), "no server has vouched for it");
+fn client_sends_no_request_to_a_server_without_a_cluster_name() {
+    let nameless = mock_server("bad unknown request".into(), "done wrong");
+    let named = mock_server(format!("done {NAME}"), "done ok");
+    assert_eq!(LineClient::new([nameless, named]).ask("set y 1", TIMEOUT).as_deref(), Ok("ok"));
 }
 
 #[test]
@@ -104,7 +93,7 @@ fn reply_above_the_limit_is_reported_as_too_long() {
 
 #[test]
 fn async_batch_of_any_size_completes() {
-    let server = mock_server(format!("done {NAME}"), "", "done done ok");
+    let server = mock_server(format!("done {NAME}"), "done done ok");
     // The worker blocks in its first connection until the whole batch is queued.
     let gate = Arc::new(Mutex::new(()));
     let (closed, worker_gate) = (gate.lock().unwrap(), gate.clone());
@@ -125,7 +114,7 @@ fn async_request_outlasts_its_timeout_in_the_queue_while_the_cluster_answers() {
     for (reply, expected) in
         [("done done ok", Ok("ok".into())), ("bad no", Err(NoAnswer::Refused("no".into())))]
     {
-        let server = slow_mock_server(format!("done {NAME}"), "", reply, timeout / 20);
+        let server = slow_mock_server(format!("done {NAME}"), reply, timeout / 20);
         let pool = AsyncClient::new([Client::new([server], timeout)]).unwrap();
         let batch: Vec<_> = (0..24).map(|_| pool.read("")).collect();
         assert_eq!(batch.into_iter().map(block_on).collect::<Vec<_>>(), vec![expected; 24]);

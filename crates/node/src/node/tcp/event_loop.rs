@@ -236,11 +236,8 @@ impl<S: TextService> EventLoop<S> {
             return;
         }
         let max_silence = *self.settings.election_timeout.start();
-        let mut peers: Vec<_> =
-            self.last_contact.iter().filter(|(_, contact)| contact.silence() < max_silence).collect();
-        // A peer that has just restarted comes last. Up to version 0.5, it accepts in spite of its backlog.
-        peers.sort_by_cached_key(|(_, contact)| contact.last_handshake());
-        self.node.hand_over(peers.into_iter().map(|(peer, _)| *peer), timeout);
+        let peers = self.last_contact.iter().filter(|(_, contact)| contact.silence() < max_silence);
+        self.node.hand_over(peers.map(|(peer, _)| *peer), timeout);
         self.is_stopping = true;
     }
 

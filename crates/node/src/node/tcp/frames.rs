@@ -15,7 +15,7 @@ pub(super) const MAX_LINE_BYTES: usize = 16 * 1024;
 pub const MAX_FRAME_BYTES: usize = 256 * 1024;
 
 /// The request for the cluster's name, which a client sends first on each connection. No service request
-/// contains a NUL byte, so earlier versions reject this one.
+/// contains a NUL byte.
 pub(super) const CLUSTER_REQUEST: &str = "\0cluster";
 
 /// The request for a server's status.

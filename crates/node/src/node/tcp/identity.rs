@@ -15,7 +15,7 @@ pub const PEER_PREFIX: &str = "raftglass peer ";
 /// Version of the peer protocol, including the wire format. Servers of different versions refuse each other.
 const VERSION: u32 = 1;
 
-/// Version of a handshake that states none. It is never written, because the first releases cannot parse that suffix.
+/// Version of a handshake that states none. It is never written, because 0.10.0 cannot parse that suffix.
 const FIRST_VERSION: u32 = 1;
 
 /// Text that precedes the version number in a handshake.

@@ -31,8 +31,6 @@ pub struct LineClient {
     servers: Vec<String>,
     /// The cluster's name, once it is given or a server has reported it.
     cluster: Option<ClusterName>,
-    /// The leader that a server of the cluster last named in a redirect.
-    leader: Option<ServerId>,
     /// The server's explanation, if the last command was committed but got no answer.
     last_error: Option<String>,
     /// Time of the last reply that answered or rejected a request.
@@ -55,7 +53,6 @@ impl LineClient {
         LineClient {
             servers,
             cluster: None,
-            leader: None,
             last_error: None,
             last_answered: None,
             in_order: true,
@@ -77,7 +74,7 @@ impl LineClient {
     /// [`Client::for_cluster`](super::Client::for_cluster).
     #[must_use]
     pub fn for_cluster(self, name: ClusterName) -> LineClient {
-        LineClient { cluster: Some(name), leader: None, connection: None, ..self }
+        LineClient { cluster: Some(name), connection: None, ..self }
     }
 
     /// Returns the name of the client's cluster, once it is given or a server has reported it.
@@ -226,51 +223,26 @@ impl LineClient {
                 if matches!(reply, Reply::Redirect(_) | Reply::Busy | Reply::Full(_)) {
                     return Ok(reply);
                 }
-                self.check_cluster(&reply, connection, limit(timeout, deadline))?
+                self.check_cluster(&reply).map_err(AttemptError::Incompatible)?;
+                connection
             }
         };
         let (reply, connection) =
             exchange(connection, line, limit(timeout, deadline)).map_err(|_| AttemptError::NoReply)?;
-        if let (Reply::Redirect(Some(leader)), Some(_)) = (&reply, self.cluster) {
-            self.leader = Some(*leader);
-        }
         self.connection = Some(connection);
         Ok(reply)
     }
 
-    /// Checks that a server's reply to the cluster name request matches this client's cluster, and returns the
-    /// connection if it does.
-    ///
-    /// Servers of earlier versions report no name. Once the client knows a name, it accepts such a server only
-    /// as the leader to which its own cluster has redirected it, as happens during a rolling upgrade.
-    fn check_cluster(
-        &mut self,
-        reply: &Reply,
-        connection: BufReader<Stream>,
-        timeout: Duration,
-    ) -> Result<BufReader<Stream>, AttemptError> {
-        let name = if let Reply::Done(name) = reply { ClusterName::parse(name) } else { None };
+    /// Checks that a server's reply to the cluster name request matches this client's cluster.
+    fn check_cluster(&mut self, reply: &Reply) -> Result<(), String> {
         let server = &self.servers[self.server_index];
-        let reason = match (self.cluster, name) {
-            (Some(expected), None) => {
-                let (status, connection) =
-                    exchange(connection, STATUS_REQUEST, timeout).map_err(|_| AttemptError::NotSent)?;
-                if let (Reply::Done(status), Some(leader)) = (status, self.leader)
-                    && status.starts_with(&format!("{leader} leader "))
-                {
-                    return Ok(connection);
-                }
-                format!("{server} sent no cluster name (expected {expected}); it may run an older version")
-            }
-            (Some(expected), Some(name)) if expected != name => {
-                format!("{server} belongs to cluster {name}, expected cluster {expected}")
-            }
-            _ => {
-                self.cluster = name;
-                return Ok(connection);
-            }
-        };
-        Err(AttemptError::Incompatible(reason))
+        let name = if let Reply::Done(name) = reply { ClusterName::parse(name) } else { None };
+        let name = name.ok_or_else(|| format!("{server} sent no cluster name"))?;
+        let expected = *self.cluster.get_or_insert(name);
+        if name != expected {
+            return Err(format!("{server} belongs to cluster {name}, expected cluster {expected}"));
+        }
+        Ok(())
     }
 
     fn connect(&self, timeout: Duration) -> io::Result<BufReader<Stream>> {

@@ -9,7 +9,7 @@
 //! ```
 //!
 //! The second line of the reply lists optional details, and unknown ones are ignored. It is sent even if it is
-//! empty: version 0.2 omits it, and 0.9.1 skips panics beside such a peer. Earlier versions close the connection without a reply.
+//! empty.
 
 use super::frames::{invalid_data, read_line};
 use super::identity::{Handshake, Identity, MAX_HANDSHAKE_BYTES};
@@ -102,16 +102,17 @@ impl MembershipReply {
     /// # Errors
     /// Returns any I/O error, or an error with the peer's text if that is not a reply.
     fn read(reader: &mut impl BufRead) -> io::Result<(MembershipReply, Handshake)> {
-        let first = read_line(reader, MAX_HANDSHAKE_BYTES * 2)?.ok_or_else(|| {
-            invalid_data("connection closed without a reply; the peer may run an older version")
-        })?;
-        let details = read_line(reader, MAX_HANDSHAKE_BYTES)?;
-        MembershipReply::parse(&first, details.as_deref()).ok_or_else(|| invalid_data(first))
+        let first = read_line(reader, MAX_HANDSHAKE_BYTES * 2)?
+            .ok_or_else(|| invalid_data("connection closed without a reply"))?;
+        // A refusal has only one line.
+        let reply = read_line(reader, MAX_HANDSHAKE_BYTES)?
+            .and_then(|details| MembershipReply::parse(&first, &details));
+        reply.ok_or_else(|| invalid_data(first))
     }
 
-    fn parse(first: &str, details: Option<&str>) -> Option<(MembershipReply, Handshake)> {
+    fn parse(first: &str, details: &str) -> Option<(MembershipReply, Handshake)> {
         let (state, handshake) = first.split_once(SEPARATOR)?;
-        let words = || details.unwrap_or_default().split(' ');
+        let words = || details.split(' ');
         let has = |flag| words().any(|word| word == flag);
         let value = |prefix| words().find_map(|word| word.strip_prefix(prefix));
         let state = if state == NEWCOMER {
@@ -154,16 +155,16 @@ mod tests {
     }
 
     #[test]
-    fn first_line_is_the_reply_of_version_0_2() {
+    fn second_line_is_required_and_may_have_unknown_details() {
         let handshake = Handshake::parse(HANDSHAKE).unwrap();
         let member = PeerState::Member { term: Term(7), met: ServerSet::up_to(2), is_catching_up: false };
         let newcomer = PeerState::Newcomer { replace: false, has_run: false };
         for (text, state) in [("term 7 met S1 S2", member), ("newcomer", newcomer)] {
             let line = format!("{text} | {HANDSHAKE}\n");
-            assert_eq!(read(&line), MembershipReply { state, generation: None });
+            assert!(MembershipReply::read(&mut line.as_bytes()).is_err());
             let reply = MembershipReply { state, generation: None };
             assert_eq!(reply.format(&handshake), line, "an empty second line follows");
-            assert_eq!(read(&format!("{line}skips-panics=6@2\n")), reply);
+            assert_eq!(read(&format!("{line}unknown=6\n")), reply);
         }
     }
 }

@@ -86,11 +86,6 @@ impl LastContact {
         *self.times() = (instant_now(), instant_now());
     }
 
-    /// Returns the time at which the peer last opened a connection.
-    pub(super) fn last_handshake(&self) -> Instant {
-        self.times().1
-    }
-
     /// Returns the time since the peer's last frame or handshake.
     pub(super) fn silence(&self) -> Duration {
         instant_now().saturating_duration_since(self.times().0)
@@ -191,7 +186,7 @@ impl SenderThread {
                 return Ok(Connection { stream, handshake, since: instant_now() });
             }
             Some(reason) => reason.to_owned(),
-            None => "connection closed without a reply; the peer may run an older version".to_owned(),
+            None => "connection closed without a reply".to_owned(),
         };
         if reason != self.last_error {
             let (id, peer, address) = (self.identity.id, self.peer, &self.address);

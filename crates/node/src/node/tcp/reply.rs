@@ -24,7 +24,7 @@ pub enum Reply {
     Bad(String),
 }
 
-/// Start of the message of a [`Reply::Bad`] for a command that was committed. Clients of earlier versions
+/// Start of the message of a [`Reply::Bad`] for a command that was committed. Clients of 0.10.0
 /// would retry after an unknown kind of reply, so this is not a kind of its own.
 pub(super) const COMMITTED_PREFIX: &str = "the command is in the log: ";
 
