@@ -33,11 +33,6 @@ impl Client {
         Client { line_client: self.line_client.for_cluster(name), ..self }
     }
 
-    /// Returns the name of the cluster, once it is given or a server has reported it.
-    pub fn cluster(&self) -> Option<ClusterName> {
-        self.line_client.cluster()
-    }
-
     /// Sends a command and returns the reply. Retries with the same serial number until `timeout` expires.
     ///
     /// # Errors
@@ -45,7 +40,17 @@ impl Client {
     pub fn ask(&mut self, command: Command, timeout: Duration) -> Result<String, NoAnswer> {
         self.serial += 1;
         let tag = Some(RequestTag { client: self.id, serial: self.serial });
-        self.line_client.ask(&Proposal { tag, command }.to_string(), timeout)
+        let is_read = matches!(command, Command::Get { .. });
+        let line = Proposal { tag, command }.to_string();
+        if is_read { self.read(&line, timeout) } else { self.line_client.ask(&line, timeout) }
+    }
+
+    /// Sends a read. It changes nothing, so its outcome is never unknown.
+    fn read(&mut self, line: &str, timeout: Duration) -> Result<String, NoAnswer> {
+        match self.line_client.ask(line, timeout) {
+            Err(NoAnswer::Maybe) => Err(NoAnswer::NotDone(None)),
+            result => result,
+        }
     }
 
     /// Returns the value of `key`, or `None` if it does not exist. The reply to a plain `get` is ambiguous if
@@ -54,7 +59,7 @@ impl Client {
     /// # Errors
     /// Returns [`NoAnswer`] if the cluster does not reply in time.
     pub fn lookup(&mut self, key: String, timeout: Duration) -> Result<Option<String>, NoAnswer> {
-        let reply = self.line_client.ask(&format!("{LOOKUP_PREFIX}{}", Command::Get { key }), timeout)?;
+        let reply = self.read(&format!("{LOOKUP_PREFIX}{}", Command::Get { key }), timeout)?;
         Ok(reply.strip_prefix(VALUE_PREFIX).map(String::from))
     }
 

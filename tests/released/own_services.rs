@@ -185,13 +185,14 @@ fn replaced_disk_opens() {
 
 /// Its commands are `add`, so executing one again would panic.
 #[test]
-fn database_without_a_generation_resumes() {
+fn database_without_a_generation_resumes_once_it_is_given_one() {
     let resume = |settings: &mut Settings| {
         let file =
             format!("{}/tests/released/disks/database-0.2/{}.db", env!("CARGO_MANIFEST_DIR"), settings.id);
         let database = fs::read_to_string(file).unwrap();
         let (applied, count) = database.split_once(' ').unwrap();
         settings.applied = Some(Index(applied.parse().unwrap()));
+        settings.generation = Some(0);
         Replicated::new(Total { total: count.parse().unwrap(), last_old_index: Index::ZERO })
     };
     Cluster::start("database-0.2", resume).assert_expected_state("read ", "done ");

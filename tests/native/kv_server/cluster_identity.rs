@@ -7,7 +7,7 @@ use super::waiting::{PATIENCE, wait_for};
 use raftglass::kv::{ClientId, Command};
 use std::time::Duration;
 
-fn cluster_id(cluster: &Cluster, server: usize) -> String {
+pub fn cluster_id(cluster: &Cluster, server: usize) -> String {
     wait_for("a name", || {
         let member = std::fs::read_to_string(cluster.disk(server).join("member")).ok()?;
         Some(member.lines().nth(1)?.strip_prefix("cluster ")?.to_owned())

@@ -6,6 +6,7 @@ use super::process::{Process, place, program};
 use super::startup::{SingleServer, client, set};
 use super::waiting::PATIENCE;
 use raftglass::kv;
+use raftglass::node::tcp::LineClient;
 use raftglass::raft::{Entry, Write};
 use raftglass::store::LogFile;
 use std::net::TcpListener;
@@ -124,12 +125,16 @@ fn copy_transfers_pairs_of_stopped_server() {
             connection.ask(kv::Command::Set { key: key.into(), value: value.into() }, PATIENCE).unwrap();
         }
     }
+    // The longest possible request has no tag.
+    let longest = "v".repeat(16_383 - "set m ".len());
+    LineClient::new([server.address.to_string()]).ask(&format!("set m {longest}"), PATIENCE).unwrap();
     server.kill();
     server = new.start();
     let (data, address) = (old.data(), server.address.to_string());
     let copied = run(&["copy", "--data", &data.to_string_lossy(), "--servers", &address]);
-    assert_eq!(copied, (Some(0), "2 pairs\n".into(), String::new()));
+    assert_eq!(copied, (Some(0), "3 pairs\n".into(), String::new()));
     let mut connection = client(&server, 1);
+    assert_eq!(connection.lookup("m".into(), PATIENCE), Ok(Some(longest)));
     assert_eq!(connection.ask(kv::Command::Get { key: "a key".into() }, PATIENCE).as_deref(), Ok("a text\\"));
     let (code, _, error) = run(&["copy", "--data", "nowhere", "--servers", &address]);
     assert!(code == Some(1) && error.starts_with("nowhere contains no log"), "{error}");
@@ -170,6 +175,12 @@ fn copy_takes_the_newest_log_of_a_majority_and_resumes_only_an_unchanged_copy() 
     }
     assert_eq!([get("a key"), get("y")], [Some("so \"big\"".into()), Some("9".into())]);
 
+    new_client.ask("del y".parse().unwrap(), PATIENCE).unwrap();
+    let (code, _, error) = copy(&[1, 2]);
+    assert!(code == Some(1) && error.contains("has already finished"), "{error}");
+    assert_eq!(get("y"), None);
+    store(&mut new_client, "y", "9");
+
     let changes =
         [kv::Command::Set { key: "a key".into(), value: "3".into() }, "del \"a key\"".parse().unwrap()];
     for change in changes {
@@ -202,7 +213,7 @@ fn copy_refuses_the_cluster_of_its_source() {
     ]);
     assert!(code == Some(1) && error.contains("the copy would undo later writes"), "{error}");
 
-    let name = connection.cluster().unwrap();
+    let name = super::cluster_identity::cluster_id(&cluster, 2).parse().unwrap();
     let mut connection = Client::new(kv::ClientId(2), cluster.addresses()).for_cluster(Some(name));
     assert_eq!(connection.ask(kv::Command::Get { key: "x".into() }, PATIENCE).as_deref(), Ok("6"));
     let name = name.to_string();

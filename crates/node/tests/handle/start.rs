@@ -141,7 +141,7 @@ fn directory_with(name: &str, commands: &[&[u8]], owner: Option<&str>) -> PathBu
 fn start_tcp(directory: &Path, applied: Option<Index>) -> Result<(), Failure> {
     let peer = (ServerId::new(2).unwrap(), "127.0.0.1:0".to_owned());
     let mut settings = Settings::new(ServerId::new(1).unwrap(), "127.0.0.1:0", [peer], directory);
-    settings.applied = applied;
+    (settings.applied, settings.generation) = (applied, Some(0));
     Server::start(settings, Replicated::new(List::default())).map(drop)
 }
 

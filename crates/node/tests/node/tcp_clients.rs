@@ -5,6 +5,7 @@ use super::tcp_divergence::counter;
 use super::tcp_in_process::block_on;
 use raftglass_node::node::tcp::{AsyncClient, Client, ClusterName, LineClient, NoAnswer, Wrapper};
 use raftglass_node::node::{Replicated, StateMachine};
+use raftglass_test_support::proxy::Proxy;
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::net::TcpListener;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -43,6 +44,34 @@ fn client_sends_no_request_to_a_server_without_a_cluster_name() {
     let nameless = mock_server("bad unknown request".into(), "done wrong");
     let named = mock_server(format!("done {NAME}"), "done ok");
     assert_eq!(LineClient::new([nameless, named]).ask("set y 1", TIMEOUT).as_deref(), Ok("ok"));
+}
+
+#[test]
+fn client_uses_the_cluster_of_most_of_its_addresses() {
+    let stranger = mock_server("done 00000000000000ff".into(), "done staging");
+    // The redirect points to the position of the wrong address.
+    let [follower, leader] =
+        ["redirect S1", "done ok"].map(|reply| mock_server(format!("done {NAME}"), reply));
+    let mut client = LineClient::new([stranger.clone(), follower, leader.clone()]);
+    assert_eq!(client.ask("set y 1", TIMEOUT).as_deref(), Ok("ok"));
+    // A mock server has one connection at a time.
+    drop(client);
+
+    let stopped = Proxy::start().address.to_string();
+    let mut client = LineClient::new([stranger.clone(), stopped, leader.clone()]);
+    let error = client.ask("set y 1", TIMEOUT).unwrap_err();
+    assert!(
+        matches!(&error, NoAnswer::Refused(text) if text.contains(&stranger) && text.contains(&leader)),
+        "{error}"
+    );
+    assert_eq!(client.cluster(), None);
+}
+
+#[test]
+fn read_without_a_reply_has_no_unknown_outcome() {
+    // The client cannot parse this reply, which it treats as a lost one.
+    let server = mock_server(format!("done {NAME}"), "?");
+    assert_eq!(Client::new([server], Duration::from_millis(100)).read(""), Err(NoAnswer::NotDone(None)));
 }
 
 #[test]

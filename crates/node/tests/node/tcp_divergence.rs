@@ -7,6 +7,7 @@ use raftglass_node::node::tcp::{
 use raftglass_node::node::{Replicated, Service, StateMachine};
 use raftglass_raft::{Apply, Index, Payload};
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
 /// A counter that accepts any text as a command.
 #[derive(Default)]
@@ -70,6 +71,62 @@ fn rolled_back_server_stops_at_a_command_that_it_cannot_parse() {
         failure.contains(&format!("cannot apply entry {index}:")) && failure.contains("another version"),
         "{failure}"
     );
+}
+
+/// A version of an account that knows no fees, with its setting for unknown fields.
+struct Account {
+    cents: u64,
+    ignore_up_to: Index,
+}
+
+#[derive(serde::Serialize, serde::Deserialize)]
+#[serde(tag = "type")]
+enum AccountCommand {
+    Deposit { cents: u64 },
+}
+
+impl TypedStateMachine for Account {
+    type Command = AccountCommand;
+    type Query = ();
+    type Reply = u64;
+
+    fn run(&mut self, AccountCommand::Deposit { cents }: AccountCommand) -> u64 {
+        self.cents += cents;
+        self.cents
+    }
+
+    fn ignore_unknown_fields_up_to(&self) -> Index {
+        self.ignore_up_to
+    }
+}
+
+#[test]
+fn server_stops_at_an_unknown_field_unless_it_is_told_to_ignore_it_up_to_that_index() {
+    let account = |ignore_up_to| Replicated::new(Json(Account { cents: 0, ignore_up_to }));
+    let with_fee = r#"{"type":"Deposit","cents":500,"fee":100}"#;
+    let mut cluster = Cluster::new("unknown-field", 1);
+    let quickly = |settings: &mut Settings| {
+        settings.election_timeout = Duration::from_millis(20)..=Duration::from_millis(40)
+    };
+    cluster.start(1, counter(0), quickly);
+    cluster.client().ask(with_fee).unwrap();
+    let index = indexes_of(&mut cluster, "100}")[0];
+
+    cluster.start(1, account(index.previous()), quickly);
+    let failure = cluster.failure(1).to_string();
+    for part in [
+        &format!("cannot apply entry {index}:"),
+        "unknown field `fee`",
+        &format!("return at least {index} from"),
+    ] {
+        assert!(failure.contains(part), "{failure}");
+    }
+
+    cluster.start(1, account(index), quickly);
+    let mut client = cluster.client();
+    let refusal = client.ask(with_fee).unwrap_err().to_string();
+    assert!(refusal.starts_with("refused: invalid command: unknown field `fee`"), "{refusal}");
+    assert_eq!(client.ask(r#"{"cents":1,"type":"Deposit"}"#).as_deref(), Ok("501"));
 }
 
 /// A service that records commands in a database, and panics or reports a failure at the command `fail`.
@@ -167,19 +224,33 @@ fn panic_on_one_server_stops_it_until_the_cause_is_fixed() {
 }
 
 /// Returns a function that configures a server whose service has a database.
-fn database(applied: u64, generation: Option<u64>) -> impl Fn(&mut Settings) {
-    move |settings| (settings.applied, settings.generation) = (Some(Index(applied)), generation)
+fn database(applied: u64, generation: u64) -> impl Fn(&mut Settings) {
+    move |settings| (settings.applied, settings.generation) = (Some(Index(applied)), Some(generation))
 }
 
 /// Starts three servers whose databases hold 200, elects S3, and executes one command.
-fn start_new_log(test: &str, generation: Option<u64>) -> Cluster {
+fn start_new_log(test: &str) -> Cluster {
     let mut cluster = Cluster::new(test, 3);
     for number in 1..=3 {
-        cluster.start(number, counter(200), database(0, generation));
+        cluster.start(number, counter(200), database(0, 1));
     }
     cluster.elect(&[3]);
     assert_eq!(cluster.client().ask("add").as_deref(), Ok("201"));
     cluster.wait_until_all_have_met();
+    cluster
+}
+
+/// Like [`start_new_log`], but the directories record no generation, as up to 0.10.0, and the servers have no database.
+fn start_log_without_generation(test: &str) -> Cluster {
+    let mut cluster = start_new_log(test);
+    for number in 1..=3 {
+        cluster.stop(number);
+        let member = cluster.data(number).join("member");
+        let text = std::fs::read_to_string(&member).unwrap();
+        std::fs::write(member, text.replace("generation 1\n", "")).unwrap();
+        cluster.start(number, counter(200), |_| {});
+    }
+    cluster.elect(&[3, 2]);
     cluster
 }
 
@@ -193,72 +264,70 @@ fn applied_index(cluster: &Cluster) -> u64 {
 
 #[test]
 fn applied_index_beyond_the_log_is_refused_even_after_the_log_has_grown() {
-    let mut cluster = start_new_log("beyond", None);
-    cluster.start(1, counter(7), database(30, None));
+    let mut cluster = start_new_log("beyond");
+    cluster.start(1, counter(7), database(30, 1));
     let failure = cluster.failure(1);
     assert!(matches!(failure, Failure::AppliedBeyondLog(_, Index(30))), "{failure}");
     let mut client = cluster.client();
     (0..30).for_each(|_| _ = client.ask("add").unwrap());
-    let failure = cluster.start(1, counter(7), database(30, None));
+    let failure = cluster.start(1, counter(7), database(30, 1));
     assert!(matches!(failure, Some(Failure::AppliedBeyondLog(_, Index(30)))), "{failure:?}");
 
     // A copy of another server's database is ahead of this server's log, but not of the cluster's.
     let applied = applied_index(&cluster);
-    assert!(cluster.start(1, counter(231), database(applied, None)).is_none());
+    assert!(cluster.start(1, counter(231), database(applied, 1)).is_none());
     client.ask("add").unwrap();
     assert_eq!(cluster.client_of(1).read("").as_deref(), Ok("232"));
 }
 
 #[test]
 fn replaced_server_needs_a_copy_of_the_state_if_the_log_has_no_generation() {
-    let mut cluster = start_new_log("unverified", None);
+    let mut cluster = start_log_without_generation("unverified");
     cluster.replace_disk(1);
-    for generation in [None, Some(0)] {
-        cluster.start(1, counter(0), database(0, generation));
-        let failure = cluster.failure(1);
-        assert!(matches!(failure, Failure::UnverifiedState), "{failure}");
-    }
+    cluster.start(1, counter(0), database(0, 0));
+    let failure = cluster.failure(1);
+    assert!(matches!(failure, Failure::UnverifiedState), "{failure}");
     let applied = applied_index(&cluster);
-    cluster.start(1, counter(201), database(applied, None));
+    cluster.start(1, counter(201), database(applied, 1));
     cluster.elect(&[3, 2]);
     assert_eq!(cluster.client_of(1).read("").as_deref(), Ok("201"));
 }
 
 #[test]
 fn generation_is_recorded_for_an_existing_log() {
-    let mut cluster = start_new_log("generation-later", None);
-    cluster.wait_for_log("the setting `generation` is missing");
+    let mut cluster = start_log_without_generation("generation-later");
     let applied = applied_index(&cluster);
     for number in [2, 3] {
-        cluster.start(number, counter(201), database(applied, Some(1)));
+        cluster.start(number, counter(201), database(applied, 1));
         cluster.elect(&[3, 2]);
         cluster.client_of(number).read("").unwrap();
     }
     cluster.replace_disk(1);
-    cluster.start(1, counter(0), database(0, Some(0)));
+    cluster.start(1, counter(0), database(0, 0));
     let failure = cluster.failure(1);
     assert!(matches!(failure, Failure::Generation { state: 0, log: 1 }), "{failure}");
-    cluster.start(1, counter(200), database(0, Some(1)));
+    cluster.start(1, counter(200), database(0, 1));
     cluster.elect(&[3, 2]);
     assert_eq!(cluster.client_of(1).read("").as_deref(), Ok("201"));
 }
 
 #[test]
 fn state_of_another_generation_is_refused() {
-    let mut cluster = start_new_log("generation", Some(1));
-    assert_eq!(cluster.logged("`generation` is missing"), None);
+    let mut cluster = start_new_log("generation");
     // A backup from the earlier log, with an index that the new log has, too.
-    for generation in [None, Some(0)] {
-        let failure = cluster.start(1, counter(1), database(3, generation));
-        assert!(matches!(failure, Some(Failure::Generation { state: 0, log: 1 })), "{failure:?}");
-    }
+    let failure = cluster.start(1, counter(1), database(3, 0));
+    assert!(matches!(failure, Some(Failure::Generation { state: 0, log: 1 })), "{failure:?}");
+    let failure = cluster.start(1, counter(1), |settings| settings.applied = Some(Index(3)));
+    assert!(matches!(failure, Some(Failure::NoGeneration)), "{failure:?}");
+    let failure = cluster.start(1, counter(0), |_| {});
+    assert!(matches!(failure, Some(Failure::Generation { state: 0, log: 1 })), "{failure:?}");
     cluster.replace_disk(1);
-    cluster.start(1, counter(0), database(0, Some(0)));
+    cluster.start(1, counter(0), database(0, 0));
     let failure = cluster.failure(1);
     assert!(matches!(failure, Failure::Generation { state: 0, log: 1 }), "{failure}");
 
     // The state with which the log began is enough.
-    cluster.start(1, counter(200), database(0, Some(1)));
+    cluster.start(1, counter(200), database(0, 1));
     cluster.elect(&[3, 2]);
     assert_eq!(cluster.client_of(1).read("").as_deref(), Ok("201"));
 }
@@ -266,13 +335,13 @@ fn state_of_another_generation_is_refused() {
 #[test]
 fn new_log_waits_until_all_have_the_same_generation() {
     let mut cluster = Cluster::new("mixed-generations", 3);
-    cluster.start(1, counter(0), database(0, Some(0)));
+    cluster.start(1, counter(0), database(0, 0));
     for number in [2, 3] {
-        cluster.start(number, counter(200), database(0, Some(1)));
+        cluster.start(number, counter(200), database(0, 1));
     }
     let waiting = cluster.wait_for_log("its state is of generation 0, and this server's of 1");
     assert!(waiting.contains("is waiting for S1"), "{waiting}");
-    cluster.start(1, counter(200), database(0, Some(1)));
+    cluster.start(1, counter(200), database(0, 1));
     cluster.elect(&[3]);
     assert_eq!(LineClient::new(cluster.addresses()).ask("read ", TIMEOUT).as_deref(), Ok("done 200"));
 }

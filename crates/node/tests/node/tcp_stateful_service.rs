@@ -63,7 +63,7 @@ impl Drop for RunningServer {
 #[test]
 fn database_panic_gives_an_unknown_outcome_and_stops_the_server() {
     let mut settings = Settings::new(id(1), "127.0.0.1:0", [], empty_directory("full"));
-    settings.applied = Some(Index::ZERO);
+    (settings.applied, settings.generation) = (Some(Index::ZERO), Some(0));
     let server = RunningServer::start(settings, Database { is_full: true });
     let outcome = loop {
         // Retry, because a busy machine may take longer to elect a leader.
@@ -81,7 +81,7 @@ fn database_panic_gives_an_unknown_outcome_and_stops_the_server() {
 #[test]
 fn rejects_a_new_log_with_a_nonzero_applied_index() {
     let mut settings = Settings::new(id(1), "127.0.0.1:0", [], empty_directory("other-log"));
-    settings.applied = Some(Index(7));
+    (settings.applied, settings.generation) = (Some(Index(7)), Some(0));
     for _ in 0..2 {
         let server = RunningServer::start(settings.clone(), Database { is_full: false });
         let failure = server.exit.recv_timeout(TIMEOUT).expect("the server stops");

@@ -12,8 +12,10 @@ use std::time::{Duration, Instant};
 /// A blocking client for a [`Replicated`](crate::node::Replicated) service, which sends one request at a
 /// time. Create one and reuse it: the cluster keeps a session for each client forever.
 ///
-/// Unless it is [given a cluster](Client::for_cluster), the client binds to the first cluster that answers. It
-/// rejects servers of any other cluster, such as one that has since taken over a server's address.
+/// Unless it is [given a cluster](Client::for_cluster), the client first asks all its addresses for their cluster's
+/// name, and takes the one on which a majority agrees. Without a majority, it takes the only name that it gets, and
+/// refuses the request if two differ. It then rejects servers of any other cluster, such as one that has since taken
+/// over a server's address.
 ///
 /// ```no_run
 /// # mod raftglass { pub use raftglass_node::node; }
@@ -97,14 +99,16 @@ impl Client {
     /// acknowledged before the call.
     ///
     /// # Errors
-    /// Returns [`NoAnswer`] if the query is rejected or times out.
+    /// Returns [`NoAnswer`] if the query is rejected or times out, but never [`NoAnswer::Maybe`].
     pub fn read(&mut self, query: &str) -> Result<String, NoAnswer> {
         self.read_since(instant_now(), query)
     }
 
     /// Submits a read-only query whose timeout began at `start`.
     pub(super) fn read_since(&mut self, start: Instant, query: &str) -> Result<String, NoAnswer> {
-        self.request(&format!("{READ_PREFIX}{}", escape::encode(query)), deadline_after(start, self.timeout))
+        let line = format!("{READ_PREFIX}{}", escape::encode(query));
+        // A query changes nothing, so its outcome is never unknown.
+        self.request(&line, deadline_after(start, self.timeout)).map_err(without_unknown_outcome)
     }
 
     /// Returns the time of the last reply that answered or rejected one of this client's requests.
@@ -129,13 +133,14 @@ impl Client {
     /// Obtains a client ID from the cluster. A registration whose reply is lost only costs an unused session.
     fn register(&mut self, deadline: Instant) -> Result<ClientId, NoAnswer> {
         let answer = self.lines.ask_until(&String::from_utf8_lossy(REGISTER), deadline);
-        let answer = answer.map_err(|reason| match reason {
-            // The command itself was never sent.
-            NoAnswer::Maybe => NoAnswer::NotDone(None),
-            reason => reason,
-        })?;
+        // The command itself was never sent.
+        let answer = answer.map_err(without_unknown_outcome)?;
         let id = answer.strip_prefix("client ").and_then(|id| id.parse().ok());
         self.id = id;
         id.ok_or(NoAnswer::Refused(answer))
     }
+}
+
+fn without_unknown_outcome(error: NoAnswer) -> NoAnswer {
+    if error == NoAnswer::Maybe { NoAnswer::NotDone(None) } else { error }
 }

@@ -107,7 +107,7 @@ fn decide(
 }
 
 /// Returns the generation with which the log began, if it is known. If no peer has joined yet, the log begins
-/// with `own`, the generation of this server's state.
+/// with `own`, the generation of this server's state, or else with 0.
 ///
 /// # Errors
 /// Returns [`Failure::Generation`] if a member's log began with another generation than `own`.
@@ -121,7 +121,7 @@ fn log_generation(
     let state = own.unwrap_or_default();
     match recorded.iter().flatten().find(|log| **log != state) {
         Some(&log) => Err(Failure::Generation { state, log }),
-        None => Ok(recorded.into_iter().max().unwrap_or(own)),
+        None => Ok(recorded.into_iter().max().unwrap_or(Some(state))),
     }
 }
 
@@ -265,6 +265,7 @@ mod tests {
             log_generation(own, &replies).ok()
         };
         assert_eq!(generation(Some(1), NEW, Some(1)), Some(Some(1)));
+        assert_eq!(generation(None, NEW, None), Some(Some(0)));
         assert_eq!(generation(Some(1), member(1, &[]), Some(1)), Some(Some(1)));
         assert_eq!(generation(Some(1), member(1, &[]), None), Some(None), "the log cannot confirm it");
         assert_eq!(generation(None, member(1, &[]), Some(1)), None);

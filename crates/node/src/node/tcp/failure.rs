@@ -57,15 +57,15 @@ pub enum Failure {
     /// Another kind of server wrote the log in this data directory, and this one would skip some of its commands
     /// or could not replicate them. The string gives the details.
     IncompatibleLog(PathBuf, String),
+    /// The setting [`applied`](super::Settings::applied) is given without a
+    /// [`generation`](super::Settings::generation), so the server could not recognize the database of another log.
+    NoGeneration,
 }
 
 /// Advice for an operator whose data directory was rejected. The caller appends the last step.
 const RECOVERY_ADVICE: &str = "A server that has lost its data can undo acknowledged writes. Restore the latest \
     version of the file: an older copy is not safe, nor is another server's. If that is impossible, replace the disk with \
     `create_replacement`, but first";
-
-/// Advice for an operator whose service has the wrong state.
-const STATE_ADVICE: &str = "Copy the state of another server of this cluster, with its applied index";
 
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -104,12 +104,23 @@ impl fmt::Display for Failure {
             Failure::AppliedBeyondLog(data, applied) => write!(
                 f,
                 "stopped: the service has applied entries up to index {applied}, which the log in {} did not have. Its state is from \
-                 another log. {STATE_ADVICE}",
+                 another log. Copy the state of another server of this cluster, with its applied index",
                 data.display()
             ),
-            Failure::Generation { state, log } => write!(
-                f,
-                "cannot start: the service's state is of generation {state}, but the log began with generation {log}. {STATE_ADVICE}"
+            Failure::Generation { state, log } => {
+                write!(f, "cannot start: the service's state is of generation {state}, but the log began with generation {log}. ")?;
+                if state > log {
+                    f.write_str("To start a new log, stop all servers, and give each a new directory. ")?;
+                }
+                write!(
+                    f,
+                    "To continue this log, start from a state of generation {log}, and set `generation` to {log}. With a database, \
+                     copy that of another server of this cluster, with its applied index"
+                )
+            }
+            Failure::NoGeneration => f.write_str(
+                "cannot start: the setting `applied` needs the setting `generation`, by which the server recognizes the database of \
+                 another log. Set it on all servers: to 0 if this log began with an empty database, otherwise to 1",
             ),
             Failure::UnverifiedState => write!(
                 f,

@@ -1,5 +1,6 @@
 //! A blocking client that sends request lines, finds the leader, and retries until it gets an answer.
 
+use super::cluster_poll::{self, PollResult, Response};
 use super::frames::{
     CLIENT_HANDSHAKE, CLUSTER_REQUEST, MAX_LINE_BYTES, STATUS_REQUEST, invalid_data, read_line,
 };
@@ -11,6 +12,7 @@ use crate::node::NoAnswer;
 use crate::runtime::time::{deadline_after, instant_now};
 use raftglass_raft::ServerId;
 use std::io::{self, BufReader};
+use std::sync::Arc;
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -24,8 +26,8 @@ const RETRY_DELAY: Duration = Duration::from_millis(20);
 /// Delay before the next attempt after a busy reply.
 const BUSY_RETRY_DELAY: Duration = Duration::from_millis(200);
 
-/// A blocking client that sends raw request lines to any [`TextService`](super::TextService). Like
-/// [`Client`](super::Client), it binds to the first cluster that answers.
+/// A blocking client that sends raw request lines to any [`TextService`](super::TextService). It chooses its
+/// cluster as a [`Client`](super::Client) does.
 #[derive(Debug)]
 pub struct LineClient {
     servers: Vec<String>,
@@ -41,8 +43,35 @@ pub struct LineClient {
     /// Index in `servers` of the server to try next.
     server_index: usize,
     connection: Option<BufReader<Stream>>,
+    connector: Connector,
+}
+
+/// Opens a client's connections.
+#[derive(Clone, Debug)]
+struct Connector {
     wrapper: Option<Wrapper>,
-    lookups: NameLookups,
+    lookups: Arc<NameLookups>,
+}
+
+impl Connector {
+    fn connect(&self, server: &str, timeout: Duration) -> io::Result<BufReader<Stream>> {
+        let addresses = self.lookups.addresses(server, timeout)?;
+        let mut stream = Stream::connect_to(server, addresses, timeout, self.wrapper.as_ref())?;
+        stream.write_line(CLIENT_HANDSHAKE)?;
+        Ok(BufReader::new(stream))
+    }
+
+    /// Asks `server` for its cluster's name, on a connection of its own.
+    fn request_name(&self, server: &str) -> Response {
+        let connection = self.connect(server, ATTEMPT_TIMEOUT);
+        match connection.and_then(|connection| exchange(connection, CLUSTER_REQUEST, ATTEMPT_TIMEOUT)) {
+            Ok((Reply::Redirect(_) | Reply::Busy, _)) => Response::Nameless,
+            Ok((Reply::Full(clients), _)) => Response::Full(full_reason(server, clients)),
+            Ok((reply, _)) => parse_name(server, &reply)
+                .map_or_else(|reason| Response::Failed(Some(reason)), Response::Name),
+            Err(error) => Response::Failed(incompatible_reason(server, &error)),
+        }
+    }
 }
 
 impl LineClient {
@@ -58,16 +87,16 @@ impl LineClient {
             in_order: true,
             server_index: 0,
             connection: None,
-            wrapper: None,
-            lookups: NameLookups::new(),
+            connector: Connector { wrapper: None, lookups: Arc::new(NameLookups::new()) },
         }
     }
 
     /// Wraps each of the client's connections, for example in TLS. See
     /// [`Settings::wrapper`](super::Settings::wrapper).
     #[must_use]
-    pub fn wrapped(self, wrapper: Wrapper) -> LineClient {
-        LineClient { wrapper: Some(wrapper), ..self }
+    pub fn wrapped(mut self, wrapper: Wrapper) -> LineClient {
+        self.connector.wrapper = Some(wrapper);
+        self
     }
 
     /// Restricts the client to the cluster with this name. See
@@ -105,6 +134,9 @@ impl LineClient {
         if self.servers.is_empty() {
             return Err(NoAnswer::NotDone(None));
         }
+        if self.cluster.is_none() && self.servers.len() > 1 {
+            self.cluster = Some(self.find_cluster(deadline)?);
+        }
         let (mut attempt_timeout, mut outcome) = (ATTEMPT_TIMEOUT, NoAnswer::NotDone(None));
         // The latest reason why a reachable server could not be used.
         let mut unavailable_reason = None;
@@ -130,15 +162,15 @@ impl LineClient {
                 // Another server may have capacity and know the leader.
                 Ok(busy @ (Reply::Busy | Reply::Full(_))) => {
                     if let Reply::Full(clients) = busy {
-                        let server = &self.servers[self.server_index];
-                        unavailable_reason =
-                            Some(format!("{server} has reached its limit of {clients} clients"));
+                        unavailable_reason = Some(full_reason(&self.servers[self.server_index], clients));
                     }
                     delay = BUSY_RETRY_DELAY;
                     self.select_next_server();
                 }
                 Err(AttemptError::Incompatible(reason)) => {
                     unavailable_reason = Some(reason);
+                    // Otherwise each redirect might lead back to this address.
+                    self.in_order = false;
                     self.select_next_server();
                 }
                 Err(AttemptError::NotSent) => self.select_next_server(),
@@ -150,12 +182,25 @@ impl LineClient {
             }
             thread::park_timeout(limit(delay, deadline));
         }
-        Err(match (outcome, unavailable_reason) {
-            (NoAnswer::NotDone(_), Some(reason)) => {
-                NoAnswer::Refused(format!("no leader accepted the request: {reason}"))
+        Err(timeout_error(outcome, unavailable_reason))
+    }
+
+    /// Polls the servers until their cluster's name is known.
+    fn find_cluster(&self, deadline: Instant) -> Result<ClusterName, NoAnswer> {
+        let mut unavailable_reason = None;
+        while instant_now() < deadline {
+            let connector = self.connector.clone();
+            match cluster_poll::poll(&self.servers, deadline, move |server| connector.request_name(server)) {
+                PollResult::Agreed(name) => return Ok(name),
+                PollResult::Conflict(reason) => return Err(NoAnswer::Refused(reason)),
+                PollResult::Undecided(reason) => {
+                    let delay = if reason.is_some() { BUSY_RETRY_DELAY } else { RETRY_DELAY };
+                    unavailable_reason = reason.or(unavailable_reason);
+                    thread::park_timeout(limit(delay, deadline));
+                }
             }
-            (outcome, _) => outcome,
-        })
+        }
+        Err(timeout_error(NoAnswer::NotDone(None), unavailable_reason))
     }
 
     /// Returns the status line of the server that the client would try next: its ID, role, term and last
@@ -211,13 +256,9 @@ impl LineClient {
                 let handshake = self
                     .connect(limit(ATTEMPT_TIMEOUT, deadline))
                     .and_then(|connection| exchange(connection, CLUSTER_REQUEST, limit(timeout, deadline)));
-                let (reply, connection) = handshake.map_err(|error| match error.kind() {
-                    // The server is reachable but unusable, for example because its certificate is not
-                    // trusted.
-                    io::ErrorKind::InvalidData => {
-                        AttemptError::Incompatible(format!("{}: {error}", self.servers[self.server_index]))
-                    }
-                    _ => AttemptError::NotSent,
+                let (reply, connection) = handshake.map_err(|error| {
+                    incompatible_reason(&self.servers[self.server_index], &error)
+                        .map_or(AttemptError::NotSent, AttemptError::Incompatible)
                 })?;
                 // The server's cluster has no name yet, or the server is at its client limit.
                 if matches!(reply, Reply::Redirect(_) | Reply::Busy | Reply::Full(_)) {
@@ -236,8 +277,7 @@ impl LineClient {
     /// Checks that a server's reply to the cluster name request matches this client's cluster.
     fn check_cluster(&mut self, reply: &Reply) -> Result<(), String> {
         let server = &self.servers[self.server_index];
-        let name = if let Reply::Done(name) = reply { ClusterName::parse(name) } else { None };
-        let name = name.ok_or_else(|| format!("{server} sent no cluster name"))?;
+        let name = parse_name(server, reply)?;
         let expected = *self.cluster.get_or_insert(name);
         if name != expected {
             return Err(format!("{server} belongs to cluster {name}, expected cluster {expected}"));
@@ -247,10 +287,32 @@ impl LineClient {
 
     fn connect(&self, timeout: Duration) -> io::Result<BufReader<Stream>> {
         let server = self.servers.get(self.server_index).ok_or(io::ErrorKind::NotFound)?;
-        let addresses = self.lookups.addresses(server, timeout)?;
-        let mut stream = Stream::connect_to(server, addresses, timeout, self.wrapper.as_ref())?;
-        stream.write_line(CLIENT_HANDSHAKE)?;
-        Ok(BufReader::new(stream))
+        self.connector.connect(server, timeout)
+    }
+}
+
+/// Parses the reply of `server` to the request for its cluster's name.
+fn parse_name(server: &str, reply: &Reply) -> Result<ClusterName, String> {
+    let name = if let Reply::Done(name) = reply { ClusterName::parse(name) } else { None };
+    name.ok_or_else(|| format!("{server} sent no cluster name"))
+}
+
+fn full_reason(server: &str, clients: usize) -> String {
+    format!("{server} has reached its limit of {clients} clients")
+}
+
+/// Returns the reason if `server` is reachable but unusable, for example because its certificate is not trusted.
+fn incompatible_reason(server: &str, error: &io::Error) -> Option<String> {
+    (error.kind() == io::ErrorKind::InvalidData).then(|| format!("{server}: {error}"))
+}
+
+/// Returns the error for a request whose time is up.
+fn timeout_error(outcome: NoAnswer, unavailable_reason: Option<String>) -> NoAnswer {
+    match (outcome, unavailable_reason) {
+        (NoAnswer::NotDone(_), Some(reason)) => {
+            NoAnswer::Refused(format!("no leader accepted the request: {reason}"))
+        }
+        (outcome, _) => outcome,
     }
 }
 
@@ -300,7 +362,7 @@ mod tests {
 
     fn with_stalled_resolver(servers: &[&str]) -> LineClient {
         let mut client = LineClient::new(servers.iter().copied().map(String::from));
-        client.lookups.resolver = |_| loop {
+        Arc::get_mut(&mut client.connector.lookups).unwrap().resolver = |_| loop {
             thread::park();
         };
         client

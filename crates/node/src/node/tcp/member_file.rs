@@ -17,7 +17,9 @@ use super::reply::parse_server_id;
 use super::settings::Settings;
 use crate::runtime::atomic_file::write_atomically;
 use crate::runtime::format_servers;
-use crate::store::member_format::{self, ABSTAIN_PREFIX, CLUSTER_PREFIX, FILE_NAME, NEW_LINE};
+use crate::store::member_format::{
+    self, ABSTAIN_PREFIX, CLUSTER_PREFIX, FILE_NAME, GENERATION_PREFIX, NEW_LINE,
+};
 use crate::store::{OpenError, StorageError, storage_error};
 use raftglass_raft::{Index, ServerId, ServerSet, Term};
 use std::fs;
@@ -35,9 +37,6 @@ const UNMET_PREFIX: &str = "not met ";
 /// Prefix of the member file's line that names a peer which worked with this server before its data directory
 /// was empty.
 const KNOWN_PREFIX: &str = "known to ";
-
-/// Prefix of the member file's line with the [generation](Settings::generation) with which the log began.
-const GENERATION_PREFIX: &str = "generation ";
 
 /// Prefix of the member file's line with an [applied index](Settings::applied) that was beyond the log.
 const REFUSED_PREFIX: &str = "refused applied index ";

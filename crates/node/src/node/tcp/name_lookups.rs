@@ -22,7 +22,6 @@ pub(super) struct NameLookups {
     /// Tests replace this with a resolver that stalls.
     pub(super) resolver: fn(&str) -> Addresses,
     /// The lookups that outlasted an attempt. The next attempt continues them, so that a slow resolver still succeeds.
-    /// The mutex makes the client `Sync`.
     pending: Mutex<BTreeMap<String, Receiver<Addresses>>>,
 }
 
@@ -36,12 +35,12 @@ impl NameLookups {
         if let Ok(address) = server.parse() {
             return Ok(vec![address]);
         }
-        let mut pending = lock(&self.pending);
-        let lookup = pending.remove(server).map_or_else(|| self.begin(server.to_owned()), Ok)?;
+        let pending = lock(&self.pending).remove(server);
+        let lookup = pending.map_or_else(|| self.begin(server.to_owned()), Ok)?;
         match lookup.recv_timeout(timeout) {
             Ok(addresses) => addresses,
             Err(RecvTimeoutError::Timeout) => {
-                pending.insert(server.into(), lookup);
+                lock(&self.pending).insert(server.into(), lookup);
                 Err(ErrorKind::TimedOut.into())
             }
             Err(RecvTimeoutError::Disconnected) => Err(io::Error::other("the name lookup has panicked")),

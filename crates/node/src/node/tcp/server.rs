@@ -98,9 +98,12 @@ impl<S: TextService + 'static> Server<S> {
     ///
     /// # Errors
     /// Returns [`Failure::NoDisk`] if the data directory is missing or empty: a start never
-    /// [creates](Settings::create_directory) it. Also fails if it cannot be used, the address cannot be bound, or a
-    /// thread cannot be spawned.
+    /// [creates](Settings::create_directory) it. Also fails if it cannot be used, the address cannot be bound, a
+    /// thread cannot be spawned, or [`Settings::applied`] is set without [`Settings::generation`].
     pub fn start(mut settings: Settings, service: S) -> Result<Server<S>, Failure> {
+        if settings.applied.is_some() && settings.generation.is_none() {
+            return Err(Failure::NoGeneration);
+        }
         // Allow the same address list, including this server, to be passed to every server.
         settings.peers.remove(&settings.id);
         await_release(settings.id);
@@ -211,23 +214,13 @@ impl<S: TextService + 'static> Server<S> {
         Ok(())
     }
 
-    /// Records [`Settings::generation`] for a log that began without one. If it is not set, warns that a lost
-    /// database could not be rebuilt.
+    /// Records [`Settings::generation`], if it is set, for a log that began without one.
     fn record_generation(&self) -> Result<(), Failure> {
-        let Settings { id, peers, applied, generation, journal, .. } = &self.settings;
-        if self.member.state().generation.is_some() {
+        let generation = self.settings.generation;
+        if generation.is_none() || self.member.state().generation.is_some() {
             return Ok(());
         }
-        if generation.is_some() {
-            let recorded = self.member.update(|state| state.generation = *generation);
-            return recorded.map_err(|error| self.member.failure(&error));
-        }
-        if applied.is_some() && !peers.is_empty() {
-            let warning = "the setting `generation` is missing, so a server that loses its disk cannot rebuild its database from \
-                           the log. Set it on all servers: to 0 if this log began with an empty database, otherwise to 1";
-            journal.log(Level::Warn, *id, warning);
-        }
-        Ok(())
+        self.member.update(|state| state.generation = generation).map_err(|error| self.member.failure(&error))
     }
 
     /// Blocks while a thread asks the peers whether this server, whose data directory is new, may join.

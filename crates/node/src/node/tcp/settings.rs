@@ -27,16 +27,15 @@ pub struct Settings {
     /// the first start. Only later entries are applied. With `None`, the default, every start replays the
     /// whole log.
     ///
-    /// The server stops if the index is beyond the end of the cluster's log.
+    /// The server stops if the index is beyond the end of the cluster's log. It refuses to start without a
+    /// [`generation`](Settings::generation).
     pub applied: Option<Index>,
     /// The generation of the service's state: the number of times that the state has been carried over to a
     /// new log. Store it with the state, start at 0 for an empty state, and add 1 when you begin a new log.
     ///
-    /// A server records the generation at its first start with this setting, also for an existing log. It then
-    /// refuses a state of another generation, such as an empty database or a backup from an earlier log. With
-    /// `None`, the default, nothing is recorded. A [replaced](Settings::create_replacement) server then refuses an
-    /// [`applied`](Settings::applied) index of 0, because the log may not hold the whole state; every server
-    /// warns of that at startup.
+    /// A new log records its generation. The server then refuses a state of another one, such as an empty database
+    /// or a backup from an earlier log. `None`, the default, counts as 0. Only a log that has no generation, such as
+    /// one from a `FileDisk`, then stays without, and records the first value that is set.
     pub generation: Option<u64>,
     /// Range from which each election timeout is chosen at random (§5.2). It must allow for a vote: one round
     /// trip and two consecutive disk flushes. Default: 500 to 1000 ms.

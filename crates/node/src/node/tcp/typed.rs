@@ -1,6 +1,6 @@
 //! Typed commands, queries and replies, encoded as JSON on the network and in the log.
 
-use super::{AsyncClient, Client};
+use super::{AsyncClient, Client, unknown_fields};
 use crate::node::{NoAnswer, StateMachine};
 use raftglass_raft::Index;
 use serde::Serialize;
@@ -13,8 +13,8 @@ use std::marker::PhantomData;
 /// [`Json`] and `examples/account.rs` for examples.
 pub trait TypedStateMachine {
     /// A command that changes the state. Every version of the service must be able to parse all commands in
-    /// the log: upgrade all servers before a client sends a new variant, and never remove a variant. Add a
-    /// variant rather than a field, because serde ignores unknown fields unless told to deny them.
+    /// the log: upgrade all servers before a client sends a new variant or field, and never remove one. Give a new
+    /// field a default, for the commands that are already in the log.
     type Command: Serialize + DeserializeOwned;
     /// A read-only query. Use `()` if there is only one kind of query, or none.
     type Query: Serialize + DeserializeOwned;
@@ -53,6 +53,15 @@ pub trait TypedStateMachine {
         let _ = query;
         None
     }
+
+    /// Returns the last log index at which a command's unknown fields are ignored. Default: 0, so that any
+    /// [unknown field](Json#unknown-fields) stops the server.
+    ///
+    /// Set it only for a log with fields that every server has always ignored, and to the same index on all servers.
+    /// New commands with an unknown field are still rejected. For a new log, return 0 again.
+    fn ignore_unknown_fields_up_to(&self) -> Index {
+        Index::ZERO
+    }
 }
 
 /// Adapts a [`TypedStateMachine`] to a [`StateMachine`] using JSON. A command that does not parse is rejected
@@ -89,6 +98,23 @@ pub trait TypedStateMachine {
 /// assert_eq!(serde_json::from_str::<i64>(&reply)?, 5);
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
+///
+/// # Unknown fields
+///
+/// A command with a field that its type ignores is treated like one that does not parse, because a server of another
+/// version may use the field. This includes nested values, and types with `tag`, `untagged` or `flatten`. To retire a
+/// field, keep it in the type. These unknown fields are not detected:
+///
+/// * one whose value is `null`, so a new `Option` stops an older server only once it is used;
+/// * one inside a value that the type writes under another name or not at all, as with `alias` or `skip_serializing`;
+/// * one in an element of a list, if another element has a known field of that name;
+/// * one in a command that has over 32 different fields or map keys which the type does not write;
+/// * any in a query.
+///
+/// `#[serde(deny_unknown_fields)]` rejects those too, but at every index.
+///
+/// A field that the type never writes counts as known if the type refuses it twice, or a value of the wrong type, as
+/// derived code does. A hand-written `Deserialize` that tolerates both must also serialize the field.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Json<M>(pub M);
 
@@ -97,9 +123,19 @@ impl<M: TypedStateMachine> Json<M> {
         serde_json::from_slice(command).map_err(|error| format!("invalid command: {error}"))
     }
 
-    fn parse_logged(command: &[u8]) -> M::Command {
-        Self::parse(command)
-            .unwrap_or_else(|error| panic!("cannot apply a command logged by another version: {error}"))
+    /// Parses a committed command, whose log index may be unknown.
+    fn parse_logged(&self, index: Option<Index>, json: &[u8]) -> M::Command {
+        let command = Self::parse(json)
+            .unwrap_or_else(|error| panic!("cannot apply a command logged by another version: {error}"));
+        if index.is_some_and(|index| index <= self.0.ignore_unknown_fields_up_to()) {
+            return command;
+        }
+        let Some(field) = unknown_fields::find(json, &command) else { return command };
+        let index = index.map_or_else(|| "its index".into(), |index| index.to_string());
+        panic!(
+            "the command has the unknown field `{field:.200}`. Run a version of the service that knows it. Only if every \
+             server has always ignored it, return at least {index} from `ignore_unknown_fields_up_to` on all servers"
+        )
     }
 
     /// Serializes a reply. On failure, returns an error message that is not valid JSON, so that no client
@@ -113,19 +149,27 @@ impl<M: TypedStateMachine> StateMachine for Json<M> {
     type Answer = String;
 
     fn run(&mut self, command: &[u8]) -> String {
-        Self::encode(self.0.run(Self::parse_logged(command)))
+        let command = self.parse_logged(None, command);
+        Self::encode(self.0.run(command))
     }
 
     fn run_at(&mut self, index: Index, command: &[u8]) -> String {
-        Self::encode(self.0.run_at(index, Self::parse_logged(command)))
+        let command = self.parse_logged(Some(index), command);
+        Self::encode(self.0.run_at(index, command))
     }
 
     fn recall(&self, index: Index, command: &[u8]) -> Option<String> {
         self.0.recall(index, Self::parse(command).ok()?).map(Self::encode)
     }
 
-    fn check(command: &[u8]) -> Result<(), String> {
-        M::check(&Self::parse(command)?)
+    fn check(json: &[u8]) -> Result<(), String> {
+        let command = Self::parse(json)?;
+        if let Some(field) = unknown_fields::find(json, &command) {
+            return Err(format!(
+                "invalid command: unknown field `{field:.200}`. Remove it, or first upgrade all servers"
+            ));
+        }
+        M::check(&command)
     }
 
     fn read(&self, query: &[u8]) -> Option<String> {

@@ -1,6 +1,6 @@
 //! Maps between storage keys and file names.
 
-use super::super::key::{Key, STATE};
+use super::super::key::{Key, LOG, STATE};
 use super::Directory;
 use super::log_file::is_log_file;
 use crate::store::log_line::LogLine;
@@ -69,13 +69,18 @@ fn read_first_line(directory: &impl Directory, file: &str) -> io::Result<Vec<u8>
 }
 
 /// Returns the file name for a storage key, such as `log-65` for `log/65`, or `None` if the key is invalid.
-pub(super) fn file_name_of(key: &str) -> Option<String> {
+fn file_name_of(key: &str) -> Option<String> {
     if key == STATE {
         return Some(STATE.into());
     }
     key.strip_prefix(BLOCK_KEY_PREFIX)
         .filter(|start| is_number(start))
         .map(|start| format!("{BLOCK_FILE_PREFIX}{start}"))
+}
+
+/// Returns the name of the file to which the `cell` of a [`Corruption`](crate::store::Corruption) refers.
+pub(super) fn file_of_cell(cell: &str) -> String {
+    file_name_of(cell).unwrap_or_else(|| LOG.into())
 }
 
 /// Returns the name of the temporary file to which `file` is written first.

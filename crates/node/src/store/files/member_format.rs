@@ -7,6 +7,9 @@ pub(crate) const FILE_NAME: &str = "member";
 /// Prefix of the line with the cluster's name. The line is absent until the cluster has had a leader.
 pub(crate) const CLUSTER_PREFIX: &str = "cluster ";
 
+/// Prefix of the line with the generation of the state with which the log began.
+pub(crate) const GENERATION_PREFIX: &str = "generation ";
+
 /// The line that marks a server which its peers have not yet allowed to join.
 pub(crate) const NEW_LINE: &str = "new";
 

@@ -1,12 +1,15 @@
 //! Finds the log of a stopped cluster that has every committed entry.
 
-use super::member_format::{self, ABSTAIN_PREFIX, CLUSTER_PREFIX, NEW_LINE};
+use super::file_names::file_of_cell;
+use super::member_format::{self, ABSTAIN_PREFIX, CLUSTER_PREFIX, GENERATION_PREFIX, NEW_LINE};
+use super::read_only_directory::ReadOnlyDirectory;
 use super::{LogFile, OpenError};
 use crate::store::Corruption;
-use raftglass_raft::Log;
+use raftglass_raft::{Entry, Index, Log, Payload, Term};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::{fmt, fs};
+use xxhash_rust::xxh64::xxh64;
 
 /// The servers whose directories [`newest_log`] requires.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -15,6 +18,17 @@ pub enum Quorum {
     Majority,
     /// Any server, because the disks of a majority are lost. Acknowledged commands may be missing.
     Survivors,
+}
+
+/// The result of [`newest_log`].
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct NewestLog {
+    /// The most up-to-date log.
+    pub log: Log,
+    /// The generation of the state with which the log began, which is the only state on which to replay it. `None` if
+    /// no directory records one: only a TCP server does, from its setting `generation`.
+    pub generation: Option<u64>,
 }
 
 /// An error from [`newest_log`].
@@ -36,23 +50,29 @@ pub enum NewestLogError {
         /// The number that the [`Quorum`] requires.
         needed: usize,
     },
+    /// These two directories of one cluster record different generations.
+    DifferentGenerations(PathBuf, PathBuf),
+    /// These two directories of one cluster have different entries of the same term at this index.
+    Diverged(PathBuf, PathBuf, Index),
 }
 
 /// Returns the most up-to-date log in the data directories of a stopped cluster, to carry its state over to a new
-/// log. Its last commands may be ones whose clients got an unknown outcome.
+/// log. Its last commands may be ones whose clients got an unknown outcome. The directories are not changed, and may
+/// be read-only.
+///
+/// The directories of a `FileDisk` have no cluster name. Two such clusters with the same members are told apart only
+/// if their logs differ at the same index and term.
 ///
 /// # Errors
 /// Returns a [`NewestLogError`] unless the directories are intact, belong to one cluster, and form the `quorum`.
-pub fn newest_log(directories: &[impl AsRef<Path>], quorum: Quorum) -> Result<Log, NewestLogError> {
+pub fn newest_log(directories: &[impl AsRef<Path>], quorum: Quorum) -> Result<NewestLog, NewestLogError> {
     let mut owners: Vec<Owner> = Vec::new();
     let mut newest = Log::default();
     for directory in directories {
         let (owner, log) = read(directory.as_ref())?;
-        if let Some(other) = owners.iter().find(|other| !other.shares_cluster_with(&owner)) {
-            return Err(NewestLogError::DifferentClusters(other.directory.clone(), owner.directory));
-        }
+        owners.iter().try_for_each(|other| other.check_same_history(&owner))?;
         owners.push(owner);
-        if (log.last().term, log.last().index) > (newest.last().term, newest.last().index) {
+        if log.last() > newest.last() {
             newest = log;
         }
     }
@@ -65,7 +85,7 @@ pub fn newest_log(directories: &[impl AsRef<Path>], quorum: Quorum) -> Result<Lo
     if intact.len() < needed {
         return Err(NewestLogError::TooFew { found: intact.len(), needed });
     }
-    Ok(newest)
+    Ok(NewestLog { log: newest, generation: owners.iter().find_map(|owner| owner.generation) })
 }
 
 /// The server to which a directory belongs.
@@ -77,21 +97,52 @@ struct Owner {
     cluster: Option<String>,
     /// Whether the log has all entries that the server has acknowledged.
     is_intact: bool,
+    generation: Option<u64>,
+    /// The term and a hash of each entry, because the memory may not hold all logs.
+    entries: Vec<(Term, Option<u64>)>,
 }
 
 impl Owner {
-    fn shares_cluster_with(&self, other: &Owner) -> bool {
-        match (&self.cluster, &other.cluster) {
+    fn check_same_history(&self, other: &Owner) -> Result<(), NewestLogError> {
+        let (ours, theirs) = (self.directory.clone(), other.directory.clone());
+        let has_other_generation =
+            self.generation.zip(other.generation).is_some_and(|(one, other)| one != other);
+        let conflict = self.first_conflict(other);
+        let is_same_cluster = match (&self.cluster, &other.cluster) {
             (Some(name), Some(other_name)) => name == other_name,
-            _ => self.members == other.members,
+            _ => self.members == other.members && !has_other_generation && conflict.is_none(),
+        };
+        if !is_same_cluster {
+            return Err(NewestLogError::DifferentClusters(ours, theirs));
         }
+        if has_other_generation {
+            return Err(NewestLogError::DifferentGenerations(ours, theirs));
+        }
+        conflict.map_or(Ok(()), |index| Err(NewestLogError::Diverged(ours, theirs, index)))
+    }
+
+    /// Returns the first index at which the logs have different entries of one term, which Raft rules out (§5.3).
+    fn first_conflict(&self, other: &Owner) -> Option<Index> {
+        let mut pairs = (1..).map(Index).zip(self.entries.iter().zip(&other.entries));
+        pairs.find(|(_, (ours, theirs))| ours.0 == theirs.0 && ours.1 != theirs.1).map(|(index, _)| index)
+    }
+}
+
+/// Returns the hash of an entry's command, or `None` for a no-op.
+fn command_hash(entry: &Entry) -> Option<u64> {
+    match &entry.payload {
+        Payload::Noop => None,
+        Payload::Command(command) => Some(xxh64(command, 0)),
     }
 }
 
 fn read(directory: &Path) -> Result<(Owner, Log), NewestLogError> {
-    let file = LogFile::open(directory).map_err(NewestLogError::Directory)?;
-    let durable =
-        file.recover().map_err(|error| NewestLogError::Corrupt(file.path_of(&error.cell), error))?;
+    let locked = ReadOnlyDirectory::open(directory).map_err(NewestLogError::Directory)?;
+    let file = LogFile::with_directory(locked)
+        .map_err(|error| NewestLogError::Directory(error.in_directory(directory)))?;
+    let durable = file
+        .recover()
+        .map_err(|error| NewestLogError::Corrupt(directory.join(file_of_cell(&error.cell)), error))?;
     let unknown_owner = || NewestLogError::Owner(directory.into());
     let text = fs::read_to_string(directory.join(member_format::FILE_NAME)).map_err(|_| unknown_owner())?;
     let lines: Vec<&str> = member_format::lines(&text).collect();
@@ -100,12 +151,19 @@ fn read(directory: &Path) -> Result<(Owner, Log), NewestLogError> {
         return Err(unknown_owner());
     }
     let may_lack_entries = lines.iter().any(|line| *line == NEW_LINE || line.starts_with(ABSTAIN_PREFIX));
+    let value = |prefix| lines.iter().find_map(|line| line.strip_prefix(prefix));
     let owner = Owner {
         directory: directory.into(),
         id: id.into(),
         members: members.into(),
-        cluster: lines.iter().find_map(|line| line.strip_prefix(CLUSTER_PREFIX)).map(String::from),
+        cluster: value(CLUSTER_PREFIX).map(String::from),
         is_intact: !may_lack_entries && !file.is_new(),
+        generation: value(GENERATION_PREFIX).map(str::parse).transpose().map_err(|_| unknown_owner())?,
+        entries: durable
+            .log()
+            .iter_from(Index(1))
+            .map(|(_, entry)| (entry.term, command_hash(entry)))
+            .collect(),
     };
     Ok((owner, durable.log().clone()))
 }
@@ -122,9 +180,26 @@ impl fmt::Display for NewestLogError {
                 "the file `member` in {} is missing, or does not name the server of its log. Leave the directory out",
                 directory.display()
             ),
-            NewestLogError::DifferentClusters(one, other) => {
-                write!(f, "{} and {} belong to different clusters", one.display(), other.display())
-            }
+            NewestLogError::DifferentClusters(one, other) => write!(
+                f,
+                "{} and {} belong to different clusters. Pass only the directories of one",
+                one.display(),
+                other.display()
+            ),
+            NewestLogError::DifferentGenerations(one, other) => write!(
+                f,
+                "{} and {} record different generations, so their servers may have begun with different states. Leave out \
+                 the directory whose file `member` has the wrong one",
+                one.display(),
+                other.display()
+            ),
+            NewestLogError::Diverged(one, other, index) => write!(
+                f,
+                "{} and {} have different entries of the same term at index {index}, so a server has lost data. Keep both, \
+                 and leave out the one whose commands you give up",
+                one.display(),
+                other.display()
+            ),
             NewestLogError::TooFew { found, needed } => write!(
                 f,
                 "these logs may lack acknowledged commands: {found} of them are from different servers that have all their \

@@ -37,17 +37,8 @@ impl OsDirectory {
     /// Returns [`OpenError::Missing`], and creates nothing, if it has no file `log`, `state` or `member`. Returns
     /// [`OpenError::InUse`] if it is already locked, or [`OpenError::Failed`] on an I/O error.
     pub fn open(path: &Path) -> Result<OsDirectory, OpenError> {
-        if path.is_file() {
-            return Err(OpenError::failed(path, not_a_directory()));
-        }
-        // In every release, a server's directory has at least one of these.
-        for name in [LOG, STATE, member_format::FILE_NAME] {
-            let file = path.join(name);
-            if file.try_exists().map_err(|error| OpenError::failed(path, error))? && file.is_file() {
-                return OsDirectory::lock(path);
-            }
-        }
-        Err(OpenError::Missing(path.into()))
+        check_has_disk(path)?;
+        OsDirectory::lock(path)
     }
 
     /// Creates the directory at `path` and its parents if necessary, and locks it. Its contents are not checked.
@@ -116,8 +107,7 @@ impl Directory for OsDirectory {
     type Written = File;
 
     fn names(&self) -> io::Result<Vec<String>> {
-        let entries = fs::read_dir(&self.path)?;
-        entries.map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned())).collect()
+        file_names(&self.path)
     }
 
     fn read(&self, name: &str) -> io::Result<Vec<u8>> {
@@ -125,7 +115,7 @@ impl Directory for OsDirectory {
     }
 
     fn read_as_stream(&self, name: &str) -> io::Result<Box<dyn BufRead + '_>> {
-        Ok(Box::new(BufReader::with_capacity(READ_BUFFER_BYTES, File::open(self.path.join(name))?)))
+        open_stream(&self.path.join(name))
     }
 
     fn write(&mut self, name: &str, bytes: &[u8]) -> io::Result<File> {
@@ -195,6 +185,29 @@ impl Directory for OsDirectory {
         }
         self.lock.sync_all()
     }
+}
+
+/// Returns [`OpenError::Missing`] unless `path` is the directory of a server.
+pub(super) fn check_has_disk(path: &Path) -> Result<(), OpenError> {
+    if path.is_file() {
+        return Err(OpenError::failed(path, not_a_directory()));
+    }
+    // In every release, a server's directory has at least one of these.
+    for name in [LOG, STATE, member_format::FILE_NAME] {
+        let file = path.join(name);
+        if file.try_exists().map_err(|error| OpenError::failed(path, error))? && file.is_file() {
+            return Ok(());
+        }
+    }
+    Err(OpenError::Missing(path.into()))
+}
+
+pub(super) fn file_names(directory: &Path) -> io::Result<Vec<String>> {
+    fs::read_dir(directory)?.map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned())).collect()
+}
+
+pub(super) fn open_stream(file: &Path) -> io::Result<Box<dyn BufRead>> {
+    Ok(Box::new(BufReader::with_capacity(READ_BUFFER_BYTES, File::open(file)?)))
 }
 
 /// Creates or truncates a file. On Unix, only the owner can access a new one.
@@ -287,13 +300,13 @@ fn is_removed(_: &File) -> io::Result<bool> {
 /// Evicts a file from the page cache. After a failed flush, Linux keeps the unwritten pages and marks them
 /// clean (fsync(2)).
 #[cfg(target_os = "linux")]
-fn drop_page_cache(file: &File) -> io::Result<()> {
+pub(super) fn drop_page_cache(file: &File) -> io::Result<()> {
     use rustix::fs::{Advice, fadvise};
     Ok(fadvise(file, 0, None, Advice::DontNeed)?)
 }
 
 #[cfg(not(target_os = "linux"))]
-fn drop_page_cache(_: &File) -> io::Result<()> {
+pub(super) fn drop_page_cache(_: &File) -> io::Result<()> {
     Ok(())
 }
 
