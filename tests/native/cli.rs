@@ -10,6 +10,7 @@ mod conventions;
 mod duration_units;
 mod exam;
 mod grading;
+mod grading_layouts;
 mod grading_lists;
 mod harness;
 mod lab;
