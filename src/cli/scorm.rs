@@ -16,7 +16,7 @@ use raftglass_script::script::{Challenge, Line, Script};
 use raftglass_text::common::html_escaping::escaped;
 use raftglass_text::embedding::scorm;
 use raftglass_text::learn::challenges;
-use raftglass_text::learn::lessons::{address_of, packed};
+use raftglass_text::learn::lessons::{RESULT_CODE, address_of, packed};
 use raftglass_text::learn::{practice, practice_ui};
 use raftglass_text::{self as text, cli};
 use raftglass_view::learn::mode::question_lines;
@@ -172,11 +172,12 @@ impl Unit {
             .replace("{counts}", if first_result { "first" } else { "best" })
             .replace("{question-lines}", &self.question_lines())
             .replace("{first}", &escaped(&scorm::FIRST_COUNTS.to_string()))
-            .replace("{saved}", &escaped(&scorm::SAVED.to_string()))
+            .replace("{sent}", &escaped(&scorm::SENT.to_string()))
+            .replace("{code}", &escaped(&RESULT_CODE.to_string()))
             .replace("{restart}", &escaped(&challenges::START_AGAIN.to_string()))
             .replace("{unreported}", &escaped(&cli::UNREPORTED.to_string()))
             .replace("{review}", &escaped(&cli::REVIEWED.to_string()))
-            .replace("{unsaved}", &escaped(&cli::UNSAVED.to_string()))
+            .replace("{unsent}", &escaped(&cli::UNSENT.to_string()))
     }
 
     /// Returns the line of each question, by which the launch page numbers the answers. Translations have the same.

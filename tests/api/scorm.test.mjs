@@ -85,6 +85,8 @@ test("lessons and challenges of the page are packed by their names, and what giv
   const names = [...files.keys()].map((name) => name.split("/").at(-1));
   assert.deepEqual(names, [...new Set(names)]);
   assert.ok(files.has("index.html"));
+  assert.match(String(files.get("start.html")), /Sent result:.*Result code <input/s);
+  assert.doesNotMatch(String(files.get("start.html")), /\{[\w-]+\}|saved/i);
   await fs.writeFile(join(folder, "plain.raft"), "raftglass servers=3\nelect S1\n");
   const refused = await run("scorm", "plain.raft");
   assert.equal(refused.status, 2);

@@ -54,7 +54,7 @@ class Forgetful extends Platform {
 class Moodle extends Platform {
   server = {};
   sent = {};
-  /** "up", "offline" or "503". */
+  /** "up", "offline", "503", or "unreachable", which neither Moodle nor the browser reports. */
   network = "up";
 
   LMSInitialize() {
@@ -88,7 +88,7 @@ function visit(platform, options = {}) {
   runInContext(SPEAKER, createContext({ window, document, navigator, addEventListener }));
   return {
     shown: (selector) => !element(selector).hidden,
-    code: () => element("#unsaved input").value,
+    code: () => element("#code input").value,
     /** The name of the saved run. */
     run: () => element("raft-glass").id,
     finish: (points, code = "answers=1", what = dataset) => listeners["raft-result"]({ detail: { ...what, points, of: 3, code } }),
@@ -154,7 +154,7 @@ for (const network of ["offline", "503"]) {
   test(`a result that Moodle has lost keeps its warning and code until the next visit saves it: ${network}`, () => {
     const moodle = new Moodle();
     const page = visit(moodle);
-    const state = (of) => [of.shown("#saved"), of.shown("#unsaved"), moodle.server["cmi.core.score.raw"]];
+    const state = (of) => [of.shown("#sent"), of.shown("#unsent"), moodle.server["cmi.core.score.raw"]];
     moodle.network = network;
     page.finish(3, "answers=2.1");
     assert.deepEqual([...state(page), page.code()], [false, true, undefined, "answers=2.1"]);
@@ -167,6 +167,22 @@ for (const network of ["offline", "503"]) {
   });
 }
 
+test("the code is shown although Moodle reports success, because it may have lost the result", () => {
+  const moodle = new Moodle();
+  const page = visit(moodle);
+  assert.equal(page.shown("#code"), false);
+  moodle.network = "unreachable";
+  page.finish(3, "answers=2.1");
+  assert.deepEqual([moodle.server["cmi.core.score.raw"], page.shown("#code"), page.code()], [undefined, true, "answers=2.1"]);
+});
+
+test("the next visit shows the code of the result that counts", () => {
+  const platform = new Platform();
+  visit(platform).finish(2, "answers=2.2.1");
+  const page = visit(platform);
+  assert.deepEqual([page.shown("#sent"), page.shown("#code"), page.code()], [true, true, "answers=2.2.1"]);
+});
+
 test("a first answer that was not saved leads to the warning with the result", () => {
   const moodle = new Moodle();
   const page = visit(moodle, { counts: "first" });
@@ -174,7 +190,7 @@ test("a first answer that was not saved leads to the warning with the result", (
   page.answer(4, true);
   moodle.network = "up";
   page.finish(1);
-  assert.deepEqual([page.shown("#saved"), page.shown("#unsaved")], [false, true]);
+  assert.deepEqual([page.shown("#sent"), page.shown("#unsent")], [false, true]);
 });
 
 test("a page that comes back from the browser's memory reports again", () => {
@@ -184,7 +200,7 @@ test("a page that comes back from the browser's memory reports again", () => {
   page.comeBack();
   page.finish(3);
   assert.deepEqual(reached(platform), ["passed", "100"]);
-  assert.equal(page.shown("#unsaved"), false);
+  assert.equal(page.shown("#unsent"), false);
 });
 
 for (const first of ["", "0"]) {
@@ -222,7 +238,7 @@ test("the warning shows the code of the result that counts", () => {
   platform.commits = "false";
   page.finish(2, "answers=2.2.1");
   page.finish(1, "answers=2.1.1");
-  assert.deepEqual([page.shown("#unsaved"), page.shown("#saved"), page.code()], [true, false, "answers=2.2.1"]);
+  assert.deepEqual([page.shown("#unsent"), page.shown("#sent"), page.code()], [true, false, "answers=2.2.1"]);
 });
 
 test("Start again opens a new run, which the next visit continues", () => {
@@ -253,6 +269,7 @@ for (const Kind of [Platform, Forgetful]) {
     for (const line of [4, 14, 20]) second.answer(line, true);
     second.finish(3, "answers=2.2.2");
     assert.deepEqual([...reached(platform), platform.record["cmi.suspend_data"]], ["completed", "33", "first=q1-q2-q3+"]);
+    assert.equal(second.code(), "first=q1-q2-q3+");
     second.finish(3);
     visit(platform, { counts: "first" }).finish(3);
     assert.deepEqual(reached(platform), ["completed", "33"]);

@@ -153,17 +153,17 @@ function report({ detail: { kind, name, points, of, code } }) {
   const replaces = firstCounts ? before < 0 : score > before;
   // Without `run`, the next visit starts the task again.
   locate(replaces ? score : before);
-  if (replaces) {
+  // After a restart, the code may have other answers than those that count.
+  if (replaces && counted === points) {
     resultCode = code;
-    // After a restart, the code may have other answers than those that count.
-    if (counted === points && code.length <= LONGEST) set("suspend_data", code);
+    if (code.length <= LONGEST) set("suspend_data", code);
   }
   sendScore(replaces ? score : before);
 }
 
 /**
- * Sends the score that counts, and shows whether the platform has saved it. Open edX confirms values that it has only queued and may
- * lose, so the score is sent at each visit and with each result.
+ * Sends the score that counts, and shows it with its code. Moodle and Open edX confirm values that they may still lose, so the score
+ * is sent at each visit and with each result, and the code is shown even after a success.
  * @param {number} score
  */
 function sendScore(score) {
@@ -173,14 +173,15 @@ function sendScore(score) {
   const isAccepted = [set("core.score.raw", score), set("core.lesson_status", score === 100 ? "passed" : "completed")].every(Boolean);
   if (!isAccepted) hasFailed = true;
   commit();
-  const isSaved = !hasFailed;
-  /** @type {HTMLInputElement} */ (find("#unsaved input")).value = resultCode || get("suspend_data");
-  find("#saved b").textContent = `${score}%`;
-  show("#saved", isSaved);
-  show("#unsaved", !isSaved);
+  const code = resultCode || get("suspend_data");
+  /** @type {HTMLInputElement} */ (find("#code input")).value = code;
+  find("#sent b").textContent = `${score}%`;
+  show("#code", code !== "");
+  show("#sent", !hasFailed);
+  show("#unsent", hasFailed);
   show("#restart", true);
   // The student may have scrolled the platform's page past the top of this frame.
-  if (!isSaved) find("#unsaved").scrollIntoView({ block: "nearest" });
+  if (hasFailed) find("header").scrollIntoView({ block: "nearest" });
 }
 
 /** Hours, minutes and seconds, as in `0000:05:09`. */

@@ -113,7 +113,9 @@ test("the mark is reported once, when the last answer is chosen and before the r
   // No frame is advanced here.
   await soon(() => said("core.score.raw"), "100");
   await card.getByText("Your answer: Yes").waitFor();
-  assert.match(await launch.locator("#saved").innerText(), /100%/);
+  assert.match(await launch.locator("#sent").innerText(), /100%/);
+  assert.ok(await launch.getByRole("textbox").isVisible());
+  assert.equal(await launch.getByRole("textbox").inputValue(), await said("suspend_data"));
   await soon(() => card.getByText("Result code").count(), 1, passing(page));
   assert.equal(await card.getByLabel("Result code").inputValue(), await said("suspend_data"));
   assert.deepEqual(await launch.locator("html").evaluate(() => globalThis.events), ["answer", "result"]);
@@ -126,6 +128,7 @@ test("the warning about a result that was not saved is above the task", async (t
   await yes.click();
   await launch.getByRole("alert").waitFor();
   const [frame, warning, task] = await Promise.all([page.locator("iframe"), launch.getByRole("alert"), launch.locator("iframe")].map((part) => part.boundingBox()));
+  assert.ok(await launch.getByRole("textbox").isVisible());
   assert.ok(warning.y >= frame.y && warning.y + warning.height <= task.y, "the warning is not between the top and the task");
   assert.ok(task.y + task.height <= frame.y + frame.height, "the task does not fit");
   assert.deepEqual(await violations(page.frames()[1]), []);

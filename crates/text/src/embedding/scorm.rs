@@ -4,8 +4,8 @@ use crate::Label;
 
 /// Notice in a package that was made with `--first-result`.
 pub const FIRST_COUNTS: Label = label!("Only your first answers count.");
-/// Label in front of the score that the learning platform has saved, in percent.
-pub const SAVED: Label = label!("Saved result:");
+/// Label in front of the score in percent. A learning platform may confirm a score without storing it.
+pub const SENT: Label = label!("Sent result:");
 /// Error for a script line that would start a new run.
 pub const RUN_IS_FIXED: Label = label!("You cannot start another run on this page.");
 /// Error for `raftglass scorm --first-result` with a challenge.
