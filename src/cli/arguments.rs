@@ -43,6 +43,8 @@ pub(super) struct ResultArgs {
     pub(super) codes: Vec<String>,
     /// Heading or number of each column with the students' codes (`--column`).
     pub(super) columns: Vec<String>,
+    /// Number of the header's row, or 0 for none (`--header`).
+    pub(super) header: Option<usize>,
     /// Whether codes that were created with another key are graded too (`--current-key`).
     pub(super) current_key: bool,
     /// File to write the graded table to (`--output`).
@@ -180,11 +182,14 @@ impl ResultArgs {
     fn parse(values: Values<'_>) -> Result<ResultArgs, String> {
         let (codes, output) =
             ([values.strings("FILE"), values.strings("CODE")].concat(), values.string("output"));
+        let header = values.text("header").map(str::parse).transpose();
+        let header = header.map_err(|_| text::INVALID_HEADER.to_string())?;
         match values.string("NAME") {
             Some(target) if !codes.is_empty() && (output.is_none() || codes.len() == 1) => Ok(ResultArgs {
                 target,
                 codes,
                 columns: values.strings("column"),
+                header,
                 current_key: values.has("current-key"),
                 output,
             }),

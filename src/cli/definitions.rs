@@ -234,12 +234,13 @@ fn result() -> Definition {
     Definition {
         name: "result",
         about: text::RESULT,
-        usage: &["<NAME> <CODE>...", "<NAME> <FILE> [--column <COLUMN>]... [-o <FILE>]"],
+        usage: &["<NAME> <CODE>...", "<NAME> <FILE> [--header <N>] [--column <COLUMN>]... [-o <FILE>]"],
         arguments: vec![
             positional("NAME", text::NAME),
             positional("FILE", text::RESULT_FILE),
             // Continues `FILE`, which holds the first code.
             positionals("CODE", text::RESULT_CODE),
+            option("header", "N", text::RESULT_HEADER),
             option("column", "COLUMN", text::RESULT_COLUMN).action(ArgAction::Append),
             flag("current-key", text::RESULT_CURRENT_KEY),
             output(text::RESULT_OUTPUT),

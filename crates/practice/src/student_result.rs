@@ -230,6 +230,13 @@ pub fn lesson_of_code(code: &str) -> Option<String> {
     Answers::from_code(code)?.ok()?.lesson
 }
 
+/// Returns whether `code` is an intact `answers=` result code without the [`fingerprint`] of its key.
+#[doc(hidden)]
+#[must_use]
+pub fn lacks_fingerprint(code: &str) -> bool {
+    matches!(Answers::from_code(code), Some(Ok(Answers { fingerprint: None, .. })))
+}
+
 /// Grades a result code (a student's encoded answers or solution) against `script`, ignoring any lesson name
 /// in the code.
 ///

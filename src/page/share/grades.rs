@@ -11,16 +11,21 @@ use crate::page::common::widgets::memoized_component::on_event;
 use raftglass_text::share::grading as text;
 use raftglass_text::{Language, language};
 use raftglass_view::share::grading::{Assignment, Table};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::prelude::wasm_bindgen;
-use yew::{Callback, Event, Html, html};
+use web_sys::HtmlSelectElement;
+use yew::{Callback, Event, Html, TargetCast as _, html};
 
 /// Maximum numbers of the students and of the list's own columns that are shown.
 const MAX_ROWS: usize = 1_000;
 const MAX_COLUMNS: usize = 12;
-/// Maximum number of columns to choose from.
-const MAX_OFFERED_COLUMNS: usize = 1_000;
+/// Maximum number of rows or columns to choose from.
+const MAX_OPTIONS: usize = 1_000;
+
+thread_local! {
+    static OPENED_LISTS: Cell<u32> = const { Cell::new(0) };
+}
 
 #[wasm_bindgen]
 extern "C" {
@@ -44,12 +49,15 @@ struct Grades {
     title: Option<String>,
     /// Whether the list has a code of another key. It stays set, so that its checkbox keeps the focus.
     offers_current_key: bool,
+    /// The key of the header's menu. A reused `<select>` would keep the choice that was made for the previous list.
+    list_number: u32,
 }
 
 impl GradesDialog {
     pub fn new(mut table: Table, assignment: Assignment, title: Option<String>) -> GradesDialog {
         table.find_code_columns(&assignment);
-        let grades = Grades { table, assignment, title, offers_current_key: false };
+        let list_number = OPENED_LISTS.replace(OPENED_LISTS.get() + 1);
+        let grades = Grades { table, assignment, title, offers_current_key: false, list_number };
         GradesDialog { grades: Rc::new(RefCell::new(grades)), _job: None }
     }
 
@@ -58,6 +66,7 @@ impl GradesDialog {
             GradesMsg::Progressed => return,
             GradesMsg::Save => return self.grades.borrow().save(on),
             GradesMsg::Open(_) => {}
+            GradesMsg::ChooseHeader(number) => self.grades.borrow_mut().choose_header(*number),
             GradesMsg::ToggleColumn(column) => self.grades.borrow_mut().toggle_column(*column),
             GradesMsg::ToggleCurrentKey => self.grades.borrow_mut().toggle_current_key(),
         }
@@ -83,6 +92,12 @@ impl Grades {
         has_graded
     }
 
+    fn choose_header(&mut self, number: usize) {
+        if self.table.choose_header(number).is_ok() {
+            self.table.find_code_columns(&self.assignment);
+        }
+    }
+
     fn toggle_column(&mut self, column: usize) {
         let mut columns = self.table.graded_columns().clone();
         if !columns.remove(&column) {
@@ -98,7 +113,7 @@ impl Grades {
 
     fn save(&self, on: &Callback<Msg>) {
         let name = match &self.assignment {
-            Assignment::Scripts(Some(name), ..) => format!("{name}-grades.csv"),
+            Assignment::Scripts { name: Some(name), .. } => format!("{name}-grades.csv"),
             _ => "grades.csv".to_owned(),
         };
         let content = Content::Table(self.table.bytes(), self.readable(&self.table.text()).into());
@@ -120,12 +135,15 @@ impl Grades {
         html! {
             <div class="share grades">
                 { dialog_header(text::GRADES, on) }
-                { for self.table.question().map(|question| self.column_choice(question, on)) }
+                { self.header_choice(on) }
+                if let Some(question) = self.table.column_question() {
+                    { self.column_choice(question, on) }
+                }
                 if self.offers_current_key {
                     { checkbox(text::USE_CURRENT_KEY.to_string(), uses_current_key, || GradesMsg::ToggleCurrentKey, on) }
                 }
-                if self.table.graded_columns().is_empty() {
-                    <p role="status">{ text::CHOOSE_COLUMNS }</p>
+                if let Some(request) = self.missing_choice() {
+                    <p role="status">{ request }</p>
                 } else if done < total {
                     <progress max={total.to_string()} value={done.to_string()} aria-label={text::GRADES}></progress>
                 } else {
@@ -138,6 +156,17 @@ impl Grades {
                 }
             </div>
         }
+    }
+
+    /// Returns the request for a choice without which nobody is graded, if any.
+    fn missing_choice(&self) -> Option<String> {
+        if let Some(row) = self.table.unclear_row() {
+            return Some(format!("{} {}", text::unclear_row(row), text::CHOOSE_HEADER));
+        }
+        if self.table.code_columns().is_empty() {
+            return Some(text::NO_CODES_BELOW_HEADER.to_string());
+        }
+        self.table.graded_columns().is_empty().then(|| text::CHOOSE_COLUMNS.to_string())
     }
 
     fn grades(&self) -> Html {
@@ -157,6 +186,32 @@ impl Grades {
         }
     }
 
+    fn header_choice(&self, on: &Callback<Msg>) -> Html {
+        let is_chosen = self.table.unclear_row().is_none();
+        let option = |number: usize, label: String| {
+            let selected = is_chosen && number == self.table.header_row();
+            html! { <option value={number.to_string()} {selected}>{ label }</option> }
+        };
+        let row_option = |(number, cells): (usize, &[String])| {
+            let filled = cells.iter().map(|cell| cell.trim_ascii()).filter(|cell| !cell.is_empty());
+            option(number, text::row(number, &self.readable(&filled.collect::<Vec<_>>().join(", "))))
+        };
+        let onchange = on_event(on, |event: Event| {
+            let number = event.target_dyn_into::<HtmlSelectElement>()?.value().parse().ok()?;
+            Some(GradesMsg::ChooseHeader(number))
+        });
+        html! {
+            <label class="grades-header" key={self.list_number}>
+                { text::HEADER }
+                <select {onchange}>
+                    <option value="" disabled=true hidden={is_chosen} selected={!is_chosen}>{ text::HEADER_NOT_CHOSEN }</option>
+                    { option(0, text::WITHOUT_HEADER.to_string()) }
+                    { for self.table.possible_headers().take(MAX_OPTIONS).map(row_option) }
+                </select>
+            </label>
+        }
+    }
+
     fn column_choice(&self, question: String, on: &Callback<Msg>) -> Html {
         let option = |&column: &usize| {
             let is_chosen = self.table.graded_columns().contains(&column);
@@ -165,20 +220,20 @@ impl Grades {
         html! {
             <div class="grades-columns" role="group" aria-label={text::STUDENTS_COLUMNS}>
                 <p>{ question }</p>
-                { for self.table.code_columns().iter().take(MAX_OFFERED_COLUMNS).map(option) }
+                { for self.table.code_columns().iter().take(MAX_OPTIONS).map(option) }
             </div>
         }
     }
 
-    fn row(&self, tag: &'static str, cells: &[String]) -> Html {
-        let (own, added) = cells.split_at(self.table.input_width());
-        let own_cell = |(column, cell): (usize, &String)| {
+    fn row(&self, tag: &'static str, (own, added): (&[String], &[String; 3])) -> Html {
+        let own_cell = |column: usize| {
+            let cell = own.get(column).map_or("", String::as_str);
             html! { <@{tag} class={self.table.code_columns().contains(&column).then_some("code")}>{ self.readable(cell) }</@> }
         };
         html! {
             <tr>
                 { for added.iter().map(|cell| html! { <@{tag}>{ cell }</@> }) }
-                { for own.iter().take(MAX_COLUMNS).enumerate().map(own_cell) }
+                { for (0..self.table.input_width().min(MAX_COLUMNS)).map(own_cell) }
             </tr>
         }
     }

@@ -54,7 +54,7 @@ fn detects_separator_and_code_columns() {
             TestDir::new().with_file("codes.txt", codes).run(&["result", "figure-8", "codes.txt"], "");
         assert_eq!(
             (printed.errors.as_str(), printed.status),
-            ("codes.txt: note: Graded columns: 2.\n", Some(0))
+            ("codes.txt: note: No header: every row counts as a student. Graded columns: 2.\n", Some(0))
         );
         printed.output.replace(&format!("\"{NO_LESSON}\""), "…").replace(NO_LESSON, "…")
     };
@@ -147,7 +147,7 @@ fn finds_header_below_titles_and_above_students_without_a_code() {
         graded_lines("figure-8", &codes),
         ["Distributed Systems,", "Name,Code,points,of,remark", "Bo,lost my code,,,no code", &full]
     );
-    let codes = format!("Kurs,Verteilte Systeme\nWer,Gruppe,Abgabe\nAnn,A,{FULL}\nBo,B,lost\n");
+    let codes = format!("Kurs,Verteilte Systeme\nWer,Gruppe,Abgabe\nAnn,A,{FULL}\nBo,B,answers=2.2.1\n");
     assert_eq!(graded_lines("figure-8", &codes)[1], "Wer,Gruppe,Abgabe,points,of,remark");
 }
 
@@ -162,8 +162,10 @@ fn quotes_cells_that_could_become_formulas() {
         ("say \"\"hi\"\"", "\"say \"\"hi\"\"\""),
         ("well-known; fine", "well-known; fine"),
     ] {
-        let lines =
-            graded_lines("figure-8", &format!("Name,Code,Comment\nAnn,{FULL},\"{cell}\"\nBo,lost,\n"));
+        let lines = graded_lines(
+            "figure-8",
+            &format!("Name,Code,Comment\nAnn,{FULL},\"{cell}\"\nBo,answers=2.2.1,\n"),
+        );
         assert_eq!(lines[1], format!("Ann,{FULL},{written},3,3,"));
     }
 }

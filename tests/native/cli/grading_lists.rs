@@ -69,29 +69,85 @@ fn questions_and_model_answers_need_a_choice() {
 }
 
 #[test]
-fn a_lone_column_that_repeats_one_code_needs_a_choice_beside_further_columns() {
-    for rest in ["", &format!("Bo\tlost\t{FULL}\n"), &format!("Bo\tlost\tIt is {FULL}.\nAbsent\t-\t-\n")] {
-        let printed = grade(&format!("Name\tResponse 1\tRight answer 1\nAnn\t-\t{FULL}\n{rest}"));
-        assert_asks(&printed, "Column 3 “Right answer 1” repeats one code");
+fn the_question_about_a_lone_column_tells_a_single_code_from_a_repeated_one() {
+    let single = "Column 3 “Right answer 1” has only one intact code";
+    let repeated = "Column 3 “Right answer 1” repeats one code";
+    for (rest, reason) in [
+        ("", single),
+        ("Bo\tlost\tSend your code\n", single),
+        (&format!("Bo\tlost\t{FULL}\n"), repeated),
+        (&format!("Bo\tlost\tIt is {FULL}.\nAbsent\t-\t-\n"), repeated),
+    ] {
+        assert_asks(&grade(&format!("Name\tResponse 1\tRight answer 1\nAnn\t-\t{FULL}\n{rest}")), reason);
     }
-    assert_eq!(column(&grade(&format!("Name\tCode\nA\t{FULL}\nB\t{FULL}")).output, "points"), ["3", "3"]);
 }
 
 #[test]
-fn only_intact_codes_call_for_a_choice() {
-    let typo = &FULL[..FULL.len() - 1];
-    let printed =
-        grade(&format!("Name\tQuestion\tCode\nA\tIt starts with answers=\t{TWO}\nB\t{typo}\t{ZERO}"));
-    assert_eq!(column(&printed.output, "points"), ["2", "0"]);
-    assert!(printed.errors.contains("Graded columns: 3 “Code”."), "{printed:?}");
-    assert_asks(&grade(&format!("Name\tA\tB\nA\t{TWO}\tanswers=crashes-2.2.2-8720\n")), "2 “A”, 3 “B”");
+fn the_summary_quotes_the_header_and_an_option_corrects_it() {
+    let folder = TestDir::new().with_file("list.csv", format!("Ann\tabsent\nBo\t{FULL}\n"));
+    let run = |options: &[&str]| folder.run(&[&["result", "figure-8", "list.csv"], options].concat(), "");
+    let (detected, corrected) = (run(&[]), run(&["--header", "0"]));
+    assert!(detected.errors.contains("Header: “Ann, absent”."), "{detected:?}");
+    assert!(corrected.errors.contains("No header: every row counts as a student."), "{corrected:?}");
+    assert_eq!((column(&corrected.output, "remark"), corrected.status), (vec!["no code", ""], Some(1)));
+    for (number, cause) in [
+        ("2", "No row below the header has a result code"),
+        ("3", "Row 3 is empty"),
+        ("first", "--header needs the number of a row"),
+    ] {
+        let printed = run(&["--header", number]);
+        assert_eq!((&*printed.output, printed.status), ("", Some(2)));
+        assert!(printed.errors.contains(cause), "{printed:?}");
+    }
+    let ignored = folder.run(&["result", "figure-8", FULL, "--header", "0"], "");
+    assert!(ignored.errors.contains("--header is ignored") && ignored.status == Some(0), "{ignored:?}");
 }
 
 #[test]
-fn pasted_text_needs_a_choice_only_if_a_row_has_two_codes() {
-    let printed = grade(&format!("Ann\t{FULL}\tA\n{TWO}\tBo\tB\nCy\tC\t{FULL}\n"));
-    assert_eq!(column(&printed.output, "points"), ["3", "2", "3"]);
-    assert_asks(&grade(&format!("Ann\t{TWO}\t{FULL}\nBo\t{ZERO}\t\n")), "2, 3.");
+fn rows_are_numbered_as_in_a_spreadsheet() {
+    for line_break in ["\n", "\r\n", "\r"] {
+        for title in ["\"Two\nlines\"\n\n\n", "\"Unclosed\n\nquote\n"] {
+            let list = format!("\n{title}Name\tCode\nAnn\t{TWO}\n").replace('\n', line_break);
+            let folder = TestDir::new().with_file("list.csv", &list);
+            let run = |number| folder.run(&["result", "figure-8", "list.csv", "--header", number], "").errors;
+            assert!(run("5").contains("Header: “Name, Code”."), "{list:?}");
+            assert!(run("3").contains("Row 3 is empty"), "{list:?}");
+        }
+    }
+}
+
+#[test]
+fn a_sample_code_is_reported_or_asked_about() {
+    let list = |words: &str| format!("Name\tCode ({words} {FULL})\nAnn\t{TWO}\n");
+    assert!(grade(&list("e.g.")).errors.contains("A code in the headings was not graded."));
+    let asked = grade_columns("figure-8", &list("z. B."), &["2"]);
+    assert_eq!((&*asked.output, asked.status), ("", Some(2)));
+    assert!(asked.errors.contains("--header 0 if the row is a student's, or --header 1 if"), "{asked:?}");
+}
+
+#[test]
+fn messages_about_undecodable_headings_name_the_encoding_and_the_columns() {
+    // “姓名,Group,代码” in GBK.
+    let header = b"\xd0\xd5\xc3\xfb,Group,\xb4\xfa\xc2\xeb\n";
+    let run = |rows: &str, options: &[&str]| {
+        let folder = TestDir::new().with_file("list.csv", [header, rows.as_bytes()].concat());
+        folder.run(&[&["result", "figure-8", "list.csv", "-o", "out.csv"], options].concat(), "")
+    };
+    let note = |columns: &str| {
+        format!("such as GBK or Windows-1252, so these columns are named by number: {columns}.")
+    };
+    let rows = format!("A,1,{FULL}\nB,1,{TWO}\n");
+    let graded = run(&rows, &[]);
+    assert!(graded.errors.contains(&note("1, 3")) && graded.output.contains("2 of 2"), "{graded:?}");
+    let refused = run(&rows, &["--column", "代码"]);
+    assert!(refused.errors.contains(&note("1, 3")) && refused.status == Some(2), "{refused:?}");
+    assert!(refused.errors.ends_with("the number of a column with codes: 3\n"), "{refused:?}");
+    assert_asks(&run(&format!("A,1,{FULL}\n"), &[]), &note("3"));
+
+    let folder =
+        TestDir::new().with_file("list.csv", [b"\xc8\xec\xff,\xca\xee\xe4\nA,", FULL.as_bytes()].concat());
+    let cyrillic = folder.run(&["result", "figure-8", "list.csv", "-o", "out.csv"], "");
+    assert!(cyrillic.errors.contains("Header: row 1. Graded columns: 2."), "{cyrillic:?}");
 }
 
 #[test]
@@ -142,7 +198,7 @@ fn a_practice_code_takes_no_number_but_its_check_digits() {
 
 #[test]
 fn a_split_practice_code_with_a_typo_gets_no_points() {
-    let printed = grade_columns("practice=*2", &format!("Ann,{}\n", PRACTICE.replace(":4", ":3")), &[]);
+    let printed = grade_columns("practice=*2", &format!("Ann,{}\n", PRACTICE.replace(":4", ":3")), &["2"]);
     assert!(
         printed.output.contains(",3325,,,the code is incomplete") && printed.status == Some(2),
         "{printed:?}"
@@ -163,29 +219,9 @@ fn a_typo_gets_no_points_if_a_column_may_account_for_the_check_digits() {
 }
 
 #[test]
-fn a_column_without_a_heading_does_not_make_a_student_the_header() {
-    for header in ["Name\tCode\t", "Name\tCode"] {
-        let printed = grade(&format!("{header}\nAnn\tforgot it\task her\nBo\t{FULL}\tok\nCy\t{TWO}\tgood\n"));
-        assert_eq!(column(&printed.output, "points"), ["", "3", "2"], "{header}");
-    }
-}
-
-#[test]
-fn a_header_with_a_number_is_not_pasted_text() {
-    let header = "name\tid\t4711: Paste your code\t1.0\tFeedback";
-    assert_asks(
-        &grade(&format!("{header}\nAnn\t12\t{TWO}\t0.0\t\nBo\t13\t\t0.0\tCompare with {FULL}\n")),
-        "3, 5",
-    );
-    assert_asks(
-        &grade(&format!("{header}\nAnn\t12\tno idea\t0.0\t{FULL}\nBo\t13\t-\t0.0\t{FULL}\n")),
-        "repeats one code",
-    );
-}
-
-#[test]
 fn the_output_can_be_graded_again() {
-    for list in [format!("sep=;\nID;Code\nZoë;{TWO}\nBo;\n"), format!("Ann;{TWO}\nBo;\n")] {
+    for top in ["sep=;\nID;Code\n", "", "Course:;Distributed Systems\n\nID;Code\n"] {
+        let list = format!("{top}Zoë;{TWO}\nBo;\n");
         let again = grade_columns("figure-8", &grade(&list).output, &["2"]);
         let rows = Vec::from_iter(again.output.lines().rev().take(3));
         assert_eq!(rows[0], "Bo;;;;no code;;;no code");
@@ -194,49 +230,12 @@ fn the_output_can_be_graded_again() {
 }
 
 #[test]
-fn a_first_student_without_a_code_is_not_the_header() {
-    let list = fixture("first-row-without-code.csv");
-    let printed = grade(&list);
-    assert_endings(&printed, &["here,points,of,remark", ",,,no code", ",3,3,"]);
-    assert!(printed.errors.contains("Header: “Timestamp, Username, Paste your result here”."), "{printed:?}");
-    assert_eq!(printed.status, Some(1));
-    for (first, second) in [
-        ("a@example.org\tlost my code", "b@example.org"),
-        ("1234\tlost my code", "5678"),
-        ("s1234\tlost my code", "s5678"),
-        ("31 January 2027 9:01 AM\tlost my code", "1 February 2027 2:30 PM"),
-        ("Ann\t-", "Bo"),
-        ("Ann\t", "Bo"),
-    ] {
-        let printed = grade(&format!("{first}\n{second}\t{FULL}\n"));
-        assert_eq!(column(&printed.output, "remark"), ["no code", ""], "{first}");
-    }
-    // Nothing tells this row from a header, so the teacher has to see it.
-    let printed = grade(&format!("Ann\tlost my code\nBo\t{FULL}\n"));
-    assert!(printed.errors.contains("Header: “Ann, lost my code”."), "{printed:?}");
-}
-
-#[test]
 fn further_heading_rows_stay_in_the_count_and_name_columns() {
     let list = fixture("three-heading-rows.csv");
-    for columns in [&[][..], &["Q2"], &["Paste your result code"]] {
-        let printed = grade_columns("figure-8", &list, columns);
+    for columns in [["Q2"], ["Paste your result code"]] {
+        let printed = grade_columns("figure-8", &list, &columns);
         assert_endings(&printed, &["Q2,points,of,remark", ",,,no code", ",,,no code", ",3,3,", ",3,3,"]);
         assert_eq!(printed.status, Some(1));
-    }
-}
-
-#[test]
-fn headings_with_numbers_or_gaps_are_still_the_header() {
-    for (header, student) in [
-        ("Q1\tGrade/10.00\tResponse 1", "Student 1\t10.00"),
-        ("1. Student number\t2. Group\t3. Code", "1234\t7"),
-        ("\tName\tCode", "0\tAnn"),
-        ("Name\tGroup\tCode\tComment", "Ann\tA"),
-    ] {
-        let printed = grade(&format!("Week 5\t\t\n{header}\n{student}\t{TWO}\n{student}\t{ZERO}\tlate\n"));
-        assert!(printed.output.contains(&format!("\n{header}\t")), "{printed:?}");
-        assert_eq!(column(&printed.output, "points"), ["2", "0"], "{header}");
     }
 }
 
@@ -256,6 +255,7 @@ fn a_code_of_another_key_gets_points_only_on_request() {
     let reordered = quiz.replace("+ Two\n- Three", "- Three\n+ Two").replace("+ Yes\n- No", "- No\n+ Yes");
     let refused = run(&reordered, &["list.csv"]);
     assert_eq!((column(&refused.output, "points"), refused.status), (vec!["", "", "0"], Some(2)));
+    assert!(column(&refused.output, "remark")[2].starts_with("the code has no fingerprint"), "{refused:?}");
     assert!(column(&refused.output, "remark")[0].ends_with("another answer key"), "{refused:?}");
     for printed in [refused, run(&reordered, &[&right])] {
         assert!(printed.errors.contains("--current-key") && printed.status == Some(2), "{printed:?}");
@@ -266,27 +266,6 @@ fn a_code_of_another_key_gets_points_only_on_request() {
     assert_eq!((column(&regraded.output, "points"), regraded.status), (vec!["2", "1", "2"], Some(1)));
     assert!(column(&regraded.output, "remark")[1].starts_with("graded with the current key"), "{regraded:?}");
     assert_eq!(run(&corrected, &[&right, "--current-key"]).status, Some(0));
-}
-
-#[test]
-fn a_heading_or_title_may_mention_a_code() {
-    for top in [
-        "Username\tResult code (starts with answers=)".to_owned(),
-        format!("Käyttäjä\tTulos (esim. {FULL})"),
-        format!("Hand in a code such as {FULL}\nName\tCode"),
-    ] {
-        let printed = grade(&format!("{top}\na@example.edu\t{TWO}\nb@example.edu\t{ZERO}\n"));
-        assert!(printed.output.contains(&format!("{top}\tpoints")), "{printed:?}");
-        assert_eq!(column(&printed.output, "points"), ["2", "0"]);
-    }
-}
-
-#[test]
-fn a_first_student_who_writes_a_sentence_is_no_heading() {
-    for header in ["", "Wer\tAbgabe\n"] {
-        let printed = grade(&format!("{header}Student A\tMy code is {FULL}\nStudent B\t{TWO}\n"));
-        assert_eq!(column(&printed.output, "points"), ["3", "2"]);
-    }
 }
 
 #[test]
@@ -303,13 +282,21 @@ fn an_unclosed_quote_affects_only_its_row() {
 }
 
 #[test]
-fn a_script_without_a_name_remarks_on_another_name() {
+fn a_script_without_a_name_refuses_the_code_of_another_lesson() {
+    let key = Script::parse(LESSON).unwrap().questions().unwrap();
     let codes =
-        ["week-7-quorums", "crashes"].map(|name| format!("A\t{}\n", code_of_lesson(Some(name), &[2], None)));
-    let folder = TestDir::new().with_file("lesson.raft", LESSON).with_file("list.csv", codes.concat());
-    let printed = folder.run(&["result", "lesson.raft", "list.csv"], "");
-    let remark = "the code names the lesson crashes. Check that it is this one";
-    assert_eq!(column(&printed.output, "remark"), ["", remark]);
+        [Some("week-7-quorums"), Some("crashes"), None].map(|name| code_of_lesson(name, &[2], Some(&key)));
+    let list = codes.map(|code| format!("A\t{code}\n")).concat();
+    let run = |file: &str| {
+        let folder = TestDir::new().with_file(file, LESSON).with_file("list.csv", &list);
+        folder.run(&["result", file, "list.csv"], "")
+    };
+    let printed = run("lesson.raft");
+    assert_eq!((column(&printed.output, "points"), printed.status), (vec!["1", "", "1"], Some(2)));
+    let remark =
+        "this code belongs to the lesson crashes. If that is this script, name its file crashes.raft";
+    assert_eq!(column(&printed.output, "remark")[..2], ["", remark]);
+    assert_eq!(column(&run("crashes.raft").output, "points"), ["", "1", "1"]);
 }
 
 #[test]

@@ -208,7 +208,7 @@ test("a list with codes in several columns is graded only after the teacher has 
   await dropFile(page, list, "list.csv");
   await assertAsks("2 “Code”, 3 “Feedback”");
   assert.deepEqual(await violations(page, ".grades"), []);
-  for (const key of ["Tab", "Space"]) await page.keyboard.press(key);
+  for (const key of ["Tab", "Tab", "Space"]) await page.keyboard.press(key);
   assert.deepEqual(await points(), ["2", ""]);
   assert.match(await readFile(await savePage(t, page, "Download as CSV"), "utf8"), /^B,.*,,,no code$/m);
   await columns.getByLabel("Code").uncheck();
@@ -217,7 +217,7 @@ test("a list with codes in several columns is graded only after the teacher has 
   // The dialog is still open, and must not keep the previous list's column.
   await columns.getByLabel("Code").check();
   await dropFile(page, `Name,Grade,Response 1\nG,-,${full}\n`, "single.csv");
-  await assertAsks("may be a model answer");
+  await assertAsks("only one intact code");
   await dropFile(page, `Name,Code,Group\nE,${two},A\nF,${full},B\n`, "plain.csv");
   assert.deepEqual([await points(), await columns.count()], [["2", "3"], 0]);
 });

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { settled } from "../harness/activity.mjs";
+import { violations } from "../harness/axe.mjs";
 import { Cluster } from "../harness/cluster.mjs";
 import { dropFile } from "../harness/drop.mjs";
 import { advanceUntil } from "../harness/frames.mjs";
@@ -45,6 +46,41 @@ test("Grade result codes grades the list that is picked", async (t) => {
   await openShare(page);
   await pick(page, "Grade result codes", "list.csv", "Name,Code\nA,answers=figure-8-2.2.1-7299\nB,answers=figure-8-2.2.2-2724\n");
   await soon(() => page.locator(".grades tbody td:first-child").allInnerTexts(), ["2", "3"]);
+});
+
+test("the header of a list is corrected with the keyboard, asked for if it is unclear, and found again for each list", async (t) => {
+  const { page } = await openCluster(t, { query: "?lesson=figure-8", context: { viewport: { width: 390, height: 664 } } });
+  await shows(page, /^1 of/);
+  const [full, two] = ["answers=figure-8-2.2.2-2724", "answers=figure-8-2.2.1-7299"];
+  const menu = page.getByRole("combobox", { name: "Header" });
+  const points = () => page.locator(".grades tbody td:first-child").allInnerTexts();
+  const chosen = () => menu.evaluate((select) => select.selectedOptions[0].textContent);
+  const list = `Anna,absent\nBen,${full}\nCarla,${two}\n`;
+  await dropFile(page, list, "list.csv");
+  await soon(points, ["3", "2"]);
+  assert.equal(await chosen(), "Row 1: Anna, absent");
+  for (const key of ["Tab", "ArrowUp"]) await page.keyboard.press(key);
+  await soon(points, ["", "3", "2"]);
+  await page.keyboard.press("ArrowDown");
+  await soon(points, ["3", "2"]);
+  await page.keyboard.press("ArrowUp");
+  await page.getByText("No header: every row counts as a student.").waitFor();
+  await dropFile(page, list, "list.csv");
+  await soon(chosen, "Row 1: Anna, absent");
+
+  await dropFile(page, `Name,Bitte hier den ganzen Code einfügen (z. B. ${full})\nCarla,${two}\n`, "list.csv");
+  await page.getByText("The code in row 1 may be a student's").waitFor();
+  assert.deepEqual([await chosen(), await points()], ["Not chosen", []]);
+  assert.deepEqual(await violations(page, ".grades"), []);
+  const box = await menu.boundingBox();
+  assert.ok(box.x + box.width <= 390, `the menu ends at ${box.x + box.width} px`);
+  await menu.selectOption("1");
+  await soon(points, ["2"]);
+
+  await dropFile(page, `Name,Code\nBen,${full}\n`, "list.csv");
+  await soon(points, ["3"]);
+  await menu.selectOption("2");
+  await page.getByText("No row below the header has a result code.").waitFor();
 });
 
 test("on a phone, a long heading leaves the header of the grades one line high", async (t) => {

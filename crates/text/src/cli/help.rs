@@ -136,12 +136,14 @@ pub const RESULT_FILE: Label = label!("CSV file with names and result codes; - i
 pub const RESULT_CODE: Label = label!("Result codes, in place of a file");
 pub const RESULT_COLUMN: Label =
     label!("Heading or number of a column with the students' codes; can be repeated");
+pub const RESULT_HEADER: Label =
+    label!("Number of the row with the headings, or 0 for none (default: detected)");
 pub const RESULT_CURRENT_KEY: Label = label!("Also grade codes from before you corrected the lesson's key");
 pub const RESULT_OUTPUT: Label = label!("File for the table with grades, as CSV (default: standard output)");
 pub const RESULT_STATUSES: Label = label!(
     "0  Every result has full points
 1  A result is wrong or incomplete
-2  A code is damaged or does not fit the assignment, --column is needed, or a file is unreadable"
+2  A code is damaged or does not fit, --column or --header is needed, or a file is unreadable"
 );
 
 pub const SCORM: Label = label!("Package a lesson, challenge or practice questions for a learning platform");

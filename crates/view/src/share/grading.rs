@@ -1,10 +1,13 @@
 //! Grades result codes for a lesson, a challenge, practice questions or a teacher's own script.
 
+mod cells;
 mod codes;
 mod columns;
 mod error;
+mod file_format;
 mod layout;
 mod records;
+mod samples;
 mod table;
 #[cfg(test)]
 mod tests;
@@ -24,8 +27,15 @@ use raftglass_text::share::grading as remarks;
 pub enum Assignment {
     /// Practice questions, with their kind and number if the teacher has given them.
     Practice(Option<QuestionFilter>),
-    /// The name that codes must have, if any, and the scripts with that name: a lesson, a challenge or both.
-    Scripts(Option<String>, Vec<(Script, AnswerKey)>, ChangedKey),
+    Scripts {
+        /// The name that codes must have. Without one, they may have that of the script's title.
+        name: Option<String>,
+        /// The scripts with that name: a lesson, a challenge or both.
+        scripts: Vec<(Script, AnswerKey)>,
+        /// Whether the scripts are built in, so that their keys never change.
+        is_built_in: bool,
+        changed_key: ChangedKey,
+    },
 }
 
 /// The treatment of a code that was created when the lesson had another key.
@@ -61,20 +71,34 @@ impl Grade {
 }
 
 impl Assignment {
-    pub fn of_scripts(name: Option<&str>, scripts: impl IntoIterator<Item = Script>) -> Assignment {
-        Assignment::Scripts(
-            name.map(str::to_owned),
-            scripts.into_iter().map(|script| (script, AnswerKey::default())).collect(),
-            ChangedKey::Refuse,
-        )
+    pub fn built_in(name: &str, scripts: impl IntoIterator<Item = Script>) -> Assignment {
+        Assignment::of_scripts(Some(name), scripts, true)
+    }
+
+    /// Returns the assignment of a teacher's script, with the name of its file.
+    pub fn of_own_script(name: Option<&str>, script: Script) -> Assignment {
+        Assignment::of_scripts(name, [script], false)
+    }
+
+    fn of_scripts(
+        name: Option<&str>,
+        scripts: impl IntoIterator<Item = Script>,
+        is_built_in: bool,
+    ) -> Assignment {
+        Assignment::Scripts {
+            name: name.map(str::to_owned),
+            scripts: scripts.into_iter().map(|script| (script, AnswerKey::default())).collect(),
+            is_built_in,
+            changed_key: ChangedKey::Refuse,
+        }
     }
 
     pub fn uses_current_key(&self) -> bool {
-        matches!(self, Assignment::Scripts(.., ChangedKey::UseCurrent))
+        matches!(self, Assignment::Scripts { changed_key: ChangedKey::UseCurrent, .. })
     }
 
     pub fn use_current_key(&mut self, is_used: bool) {
-        if let Assignment::Scripts(.., changed_key) = self {
+        if let Assignment::Scripts { changed_key, .. } = self {
             *changed_key = if is_used { ChangedKey::UseCurrent } else { ChangedKey::Refuse };
         }
     }
@@ -112,7 +136,7 @@ impl Assignment {
     /// Returns the possible codes in `text`. A file's encoding may have garbled a lesson name that is not ASCII.
     fn codes_in(&self, text: &str) -> Vec<String> {
         let mut found: Vec<String> = codes::candidates(text).into_iter().map(str::to_owned).collect();
-        if let Assignment::Scripts(Some(name), ..) = self
+        if let Assignment::Scripts { name: Some(name), .. } = self
             && !name.is_ascii()
             && found.iter().all(|code| student_result::lesson_of_code(code).is_none())
         {
@@ -123,10 +147,20 @@ impl Assignment {
 
     /// Verifies a result code and returns its grade.
     fn check(&self, code: &str) -> Result<Grade, GradeError> {
-        let (name, scripts) = match self {
+        let (name, scripts, is_built_in) = match self {
             Assignment::Practice(filter) => return grade_practice(code, *filter),
-            Assignment::Scripts(name, scripts, _) => (name.as_deref(), scripts),
+            Assignment::Scripts { name, scripts, is_built_in, .. } => {
+                (name.as_deref(), scripts, *is_built_in)
+            }
         };
+        if name.is_none()
+            && let Some(lesson) = student_result::lesson_of_code(code)
+            && !scripts
+                .iter()
+                .any(|(script, _)| student_result::name_of_title(script).as_ref() == Some(&lesson))
+        {
+            return Err(GradeError::NamedLesson(lesson));
+        }
         let mut checked = Err(Uncheckable::Script(None));
         for (script, key) in scripts {
             checked = student_result::check_with_key(name, script, key, code);
@@ -145,13 +179,9 @@ impl Assignment {
         grade.lacks_lesson_name = codes::lacks_lesson_name(code);
         if grade.lacks_lesson_name {
             grade.warnings.push(cli::LESSON_UNCHECKED.to_string());
-        } else if name.is_none()
-            && let Some(lesson) = student_result::lesson_of_code(code)
-            && !scripts
-                .iter()
-                .any(|(script, _)| student_result::name_of_title(script).as_ref() == Some(&lesson))
-        {
-            grade.warnings.push(remarks::named_lesson(&lesson));
+        }
+        if !is_built_in && student_result::lacks_fingerprint(code) {
+            grade.warnings.push(remarks::KEY_UNCHECKED.to_string());
         }
         Ok(grade)
     }

@@ -56,6 +56,8 @@ pub enum PaletteMsg {
 
 pub enum GradesMsg {
     Open(Cell<Option<Table>>),
+    /// Makes the row with this number the header, or none for 0, and grades again.
+    ChooseHeader(usize),
     /// Adds a column to the students' columns or removes it, and grades again.
     ToggleColumn(usize),
     /// Switches whether codes of another key are graded with the current one, and grades again.

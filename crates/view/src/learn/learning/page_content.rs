@@ -31,12 +31,17 @@ impl Learning {
             })));
         }
         let TaskScript { script, name, .. } = self.task_script()?;
+        if !has_questions(&script) && Challenge::of(&script).is_none() {
+            return None;
+        }
+        if let Some(lesson) = self.player.as_ref().and_then(Player::lesson) {
+            return Some(Assignment::built_in(lesson.name, [script]));
+        }
         let name = match self.player.as_ref().and_then(|player| player.start.task.as_ref()) {
             Some(Task::CustomLesson(custom)) => custom.file.as_deref(),
             _ => name.as_deref(),
         };
-        (has_questions(&script) || Challenge::of(&script).is_some())
-            .then(|| Assignment::of_scripts(name, [script]))
+        Some(Assignment::of_own_script(name, script))
     }
 
     /// Returns the content of a page or link that opens this task at its beginning, or `None` if no task is open.

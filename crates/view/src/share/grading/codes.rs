@@ -5,6 +5,7 @@ use raftglass_practice::student_result::{CHECK_DIGITS, is_code};
 const ANSWERS: &str = "answers=";
 const PRACTICE: &str = "practice=";
 const RUN: &str = "run=";
+const PREFIXES: [&str; 3] = [ANSWERS, PRACTICE, RUN];
 
 /// The hyphen, and the characters that phones and word processors replace it with.
 const HYPHENS: [char; 5] = ['-', '\u{2010}', '\u{2011}', '–', '−'];
@@ -21,7 +22,7 @@ pub(super) fn candidates(text: &str) -> Vec<&str> {
     }
     let lowercase = text.to_ascii_lowercase();
     let mut starts: Vec<(usize, &str)> =
-        [ANSWERS, PRACTICE, RUN].iter().flat_map(|prefix| lowercase.match_indices(prefix)).collect();
+        PREFIXES.iter().flat_map(|prefix| lowercase.match_indices(prefix)).collect();
     starts.sort_unstable();
     let ends = starts.iter().skip(1).map(|(start, _)| *start).chain([text.len()]);
     let codes = starts.iter().zip(ends).filter_map(|(&(start, prefix), end)| match prefix {
@@ -52,6 +53,45 @@ pub(super) fn lacks_lesson_name(code: &str) -> bool {
     code.split_once(ANSWERS).is_some_and(|(_, rest)| {
         rest.trim_end_matches(|ch: char| !ch.is_ascii_digit()).matches(HYPHENS).count() < 2
     })
+}
+
+/// Returns whether `text` has a code, intact or damaged. A question that only mentions `answers=` has none.
+pub(super) fn holds_code(text: &str) -> bool {
+    let lowercase = text.to_ascii_lowercase();
+    if !PREFIXES.iter().any(|prefix| lowercase.contains(prefix)) {
+        return is_code(text) || ends_with_answers(text);
+    }
+    PREFIXES.iter().flat_map(|prefix| lowercase.split(prefix).skip(1)).any(|rest| {
+        // A lesson's name may be garbled or follow a space, but every code has a digit.
+        let word = rest.split_ascii_whitespace().next().unwrap_or_default();
+        rest.starts_with(|ch: char| ch.is_ascii_alphanumeric())
+            || word.contains(|ch: char| ch.is_ascii_digit())
+    })
+}
+
+/// Returns whether `text` ends like a lesson's code, as in `-2.1.3-2724`. Dates and phone numbers do not.
+fn ends_with_answers(text: &str) -> bool {
+    let is_number = |text: &str| !text.is_empty() && text.bytes().all(|ch| ch.is_ascii_digit());
+    let mut parts = text.trim().rsplit(HYPHENS);
+    let (Some(digits), Some(answers), Some(_name)) = (parts.next(), parts.next(), parts.next()) else {
+        return false;
+    };
+    digits.len() >= CHECK_DIGITS
+        && is_number(digits)
+        && answers.contains('.')
+        && answers.split('.').all(is_number)
+}
+
+/// Returns the text in front of the first code's prefix, in lower case and without HTML tags.
+pub(super) fn words_before_code(text: &str) -> String {
+    let text = text.to_ascii_lowercase();
+    let start = PREFIXES.iter().filter_map(|prefix| text.find(prefix)).min().unwrap_or(0);
+    let mut parts = text[..start].split('<');
+    let first = parts.next();
+    first
+        .into_iter()
+        .chain(parts.map(|part| part.split_once('>').map_or(part, |(_tag, rest)| rest)))
+        .collect()
 }
 
 /// Returns whether `text` begins like a code, or ends like one whose beginning was left out.

@@ -1,66 +1,47 @@
 //! Finds the columns of a list that have result codes, and decides whether the teacher has to choose among them.
 
 use super::Assignment;
-use super::layout::{cell, code_columns};
+use super::cells::{cell, code_columns};
 use std::collections::BTreeSet;
-
-/// Moodle's placeholder for a missing response.
-const NO_RESPONSE: &str = "-";
 
 /// The reason why a list cannot be graded until the teacher has chosen the students' columns.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Ambiguity {
     /// Any of the columns may hold feedback or model answers.
     SeveralColumns,
-    /// The only column may hold a model answer.
+    /// The only column repeats one code, which may be a model answer.
     SameCode,
+    /// The only column has one intact code, which may be feedback.
+    SingleCode,
 }
 
-#[derive(Default)]
+#[derive(Default, PartialEq, Eq)]
 pub(super) struct CodeColumns {
+    /// The columns with an intact or damaged code.
     pub(super) all: BTreeSet<usize>,
     pub(super) ambiguity: Option<Ambiguity>,
 }
 
 impl CodeColumns {
-    /// Examines the rows of a list's `students`. `header` is `None` for pasted text without one.
-    pub(super) fn find(
-        header: Option<&[String]>,
-        students: &[Vec<String>],
-        assignment: &Assignment,
-    ) -> CodeColumns {
-        let is_intact = |row: &[String], column: usize| assignment.intact_code(cell(row, column)).is_some();
-        let mentioned = code_columns(students);
-        let has_intact_code = |column: &usize| students.iter().any(|row| is_intact(row, *column));
-        let intact: BTreeSet<usize> = mentioned.iter().copied().filter(has_intact_code).collect();
-        let has_two_codes =
-            |row: &Vec<String>| intact.iter().filter(|column| is_intact(row, **column)).nth(1).is_some();
-        // The columns with only damaged codes give no points, but their rows get the right remark.
-        if intact.is_empty() || header.is_none() && (intact.len() == 1 || !students.iter().any(has_two_codes))
-        {
-            return CodeColumns { all: mentioned, ambiguity: None };
-        }
-        // Of two columns, one names the students, so the other must be theirs.
-        let has_further_columns = header.is_some_and(|header| header.len() > 2);
-        let ambiguity = if intact.len() > 1 {
-            Some(Ambiguity::SeveralColumns)
-        } else if has_further_columns
-            && intact.iter().all(|column| repeats_one_code(students, *column, assignment))
-        {
-            Some(Ambiguity::SameCode)
-        } else {
-            None
+    /// Examines the rows of the `students` in a list with `width` columns.
+    pub(super) fn find(students: &[Vec<String>], width: usize, assignment: &Assignment) -> CodeColumns {
+        let all = code_columns(students);
+        let ambiguity = match all.first() {
+            Some(_) if all.len() > 1 => Some(Ambiguity::SeveralColumns),
+            Some(&column) if width > 2 => lack_of_variety(students, column, assignment),
+            // Of two columns, one names the students, so the other must be theirs.
+            _ => None,
         };
-        CodeColumns { all: intact, ambiguity }
+        CodeColumns { all, ambiguity }
     }
 }
 
-/// Returns whether all entries of a column have the same code. A platform leaves even the model answer out for a
-/// student without an attempt.
-fn repeats_one_code(students: &[Vec<String>], column: usize, assignment: &Assignment) -> bool {
-    let entries =
-        students.iter().map(|row| cell(row, column)).filter(|text| !["", NO_RESPONSE].contains(text));
-    let mut codes = BTreeSet::from_iter(entries).into_iter().map(|text| assignment.intact_code(text));
-    let first = codes.next().flatten();
-    codes.all(|code| code == first)
+/// Returns an ambiguity unless the column has two different intact codes, or none and therefore gives no points.
+fn lack_of_variety(students: &[Vec<String>], column: usize, assignment: &Assignment) -> Option<Ambiguity> {
+    let mut codes = students.iter().filter_map(|row| assignment.intact_code(cell(row, column))).peekable();
+    let first = codes.next()?;
+    if codes.peek().is_none() {
+        return Some(Ambiguity::SingleCode);
+    }
+    codes.all(|code| code.eq_ignore_ascii_case(&first)).then_some(Ambiguity::SameCode)
 }

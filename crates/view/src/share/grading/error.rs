@@ -16,6 +16,8 @@ pub enum GradeError {
     Garbled,
     /// The code was created when the lesson had another key.
     OtherKey,
+    /// The code has this lesson's name, and the script has no file name to compare it with.
+    NamedLesson(String),
     /// The code is intact, but cannot be checked against the assignment.
     Uncheckable(Box<Uncheckable>),
     /// The code has another number of practice questions than the assignment.
@@ -43,6 +45,7 @@ impl fmt::Display for GradeError {
             GradeError::Damaged => f.write_str(&cli::DAMAGED_CODE),
             GradeError::Garbled => f.write_str(&remarks::GARBLED_CODE),
             GradeError::OtherKey => f.write_str(&remarks::OTHER_KEY),
+            GradeError::NamedLesson(name) => f.write_str(&remarks::named_lesson(name)),
             GradeError::Uncheckable(reason) => f.write_str(&result_error(reason)),
             GradeError::QuestionCount { found, expected } => {
                 f.write_str(&cli::other_question_count(*found, *expected))

@@ -28,7 +28,8 @@ pub(super) fn detect_separator(text: &str) -> u8 {
         .unwrap_or(b',')
 }
 
-/// Returns the cells of each row, and whether the row has an unclosed quote. Such a row ends with its line.
+/// Returns the cells of each row, and whether the row has an unclosed quote. Such a row ends with its line. An empty
+/// line above a row is a row without cells.
 pub(super) fn records(text: &str, separator: u8) -> Vec<(Vec<String>, bool)> {
     let mut builder = ReaderBuilder::new();
     builder.has_headers(false).flexible(true).delimiter(separator);
@@ -39,13 +40,16 @@ pub(super) fn records(text: &str, separator: u8) -> Vec<(Vec<String>, bool)> {
     while reader.read_record(&mut record).unwrap_or(false) {
         let start = record.position().map_or(0, |position| position.byte() as usize);
         let source = text.get(start..reader.position().byte() as usize).unwrap_or_default();
+        rows.resize(rows.len() + empty_lines_at(text, start), (Vec::new(), false));
         if closes_its_quotes(&record, source) {
             rows.push((record.iter().map(str::to_owned).collect(), false));
             continue;
         }
-        for line in source.split(['\r', '\n']).filter(|line| !line.is_empty()) {
+        for line in source.trim_matches(['\r', '\n']).replace("\r\n", "\n").split(['\r', '\n']) {
             let quotes = line.matches('"').count();
-            if quotes > 0 && quotes % 2 == 0 {
+            if line.is_empty() {
+                rows.push((Vec::new(), false));
+            } else if quotes > 0 && quotes % 2 == 0 {
                 rows.extend(records(line, separator));
             } else {
                 let cells = line.split(char::from(separator)).map(|cell| cell.trim_matches('"').to_owned());
@@ -54,6 +58,14 @@ pub(super) fn records(text: &str, separator: u8) -> Vec<(Vec<String>, bool)> {
         }
     }
     rows
+}
+
+/// Returns the number of empty lines at byte `start`, which `csv` skips. It ends a record between `\r` and `\n`.
+fn empty_lines_at(text: &str, start: usize) -> usize {
+    let (before, rest) = text.split_at_checked(start).unwrap_or_default();
+    let rest = if before.ends_with('\r') { rest.strip_prefix('\n').unwrap_or(rest) } else { rest };
+    let breaks = &rest[..rest.len() - rest.trim_start_matches(['\r', '\n']).len()];
+    breaks.len() - breaks.matches("\r\n").count()
 }
 
 /// Returns whether each cell with several lines is properly quoted in `source`. `csv` accepts any quoting.

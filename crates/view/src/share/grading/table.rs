@@ -1,47 +1,36 @@
 //! Reads a CSV file of names and result codes, and writes it back with grades added.
 
+mod messages;
+
+use super::cells::{cell, filled_width, has_code, is_blank};
 use super::codes::resembles_code;
-use super::columns::{Ambiguity, CodeColumns};
-use super::layout::{cell, filled_width, find_header, first_code_row, has_code, has_whole_code};
-use super::records::{cells, detect_separator, is_code_fence, records};
+use super::columns::CodeColumns;
+use super::file_format::FileFormat;
+use super::layout::Layout;
+use super::records::{cells, is_code_fence, records};
 use super::{Assignment, Grade, GradeError};
-use raftglass_input as typed;
 use raftglass_practice::student_result::{CHECK_DIGITS, may_be_check_digits};
 use raftglass_text::cli as text;
 use raftglass_text::share::grading as remarks;
 use std::collections::BTreeSet;
 
-/// A CSV file. It is written with its original separator and encoding, so that the same spreadsheet program
-/// can open it.
+/// A list of result codes, and the grades so far. Rows are numbered from 1, as in a spreadsheet.
 pub struct Table {
+    /// The input. An empty line or a Markdown code fence is a row without cells.
     rows: Vec<Vec<String>>,
-    separator: u8,
-    encoding: Encoding,
-    /// Whether a first line such as `sep=;` names the separator.
-    has_separator_line: bool,
+    /// For each row, whether it has an unclosed quote.
+    has_open_quote: Vec<bool>,
+    /// The number of cells in the longest row.
+    width: usize,
+    format: FileFormat,
+    layout: Layout,
     code_columns: CodeColumns,
     /// The students' columns. Nobody is graded while there are none.
     graded_columns: BTreeSet<usize>,
-    /// For each row, whether it has an unclosed quote.
-    has_open_quote: Vec<bool>,
-    /// The index of the header row.
-    header: usize,
-    /// Whether the header is the list's own, and was not added.
-    has_header: bool,
-    /// The index of the first row with a student's code.
-    first_code: usize,
-    /// The index of the row to grade next.
-    next: usize,
+    added_headings: AddedCells,
+    /// The cells to add to each row below the header, as far as they are graded. A blank row gets none.
+    grades: Vec<Option<AddedCells>>,
     tally: Tally,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Encoding {
-    Utf8,
-    /// UTF-16, which Excel calls “Unicode text”.
-    Utf16,
-    /// An unknown pre-Unicode encoding. Each byte is kept unchanged, as one character.
-    Legacy,
 }
 
 /// Summary of a graded table.
@@ -59,18 +48,10 @@ pub struct Tally {
 }
 
 /// Points, total and remark.
-const ADDED_COLUMNS: usize = 3;
+type AddedCells = [String; 3];
+
 /// Maximum number of cells, after all rows are padded to the length of the longest.
 const MAX_CELLS: usize = 5_000_000;
-/// Characters that start a formula in a spreadsheet, including their full-width forms.
-const FORMULA_PREFIXES: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
-
-impl Encoding {
-    /// Creates texts in a language that the encoding can represent.
-    fn translate<T>(self, create: impl FnOnce() -> T) -> T {
-        if self == Encoding::Legacy { raftglass_text::in_english(create) } else { create() }
-    }
-}
 
 impl Tally {
     fn count(&mut self, grade: Option<&Result<Grade, GradeError>>) {
@@ -83,68 +64,74 @@ impl Tally {
 }
 
 impl Table {
-    /// Parses a CSV file, and detects its encoding and separator. Adds the headings of three columns: points,
-    /// total and remark.
+    /// Parses a CSV file, and detects its encoding, separator and header.
     ///
     /// # Errors
     /// Returns a message for the user if the file is not text, is too large, or has no code.
     pub fn read(bytes: &[u8]) -> Result<Table, String> {
-        let encoding = match std::str::from_utf8(bytes) {
-            _ if bytes.contains(&0) => Encoding::Utf16,
-            Ok(_) => Encoding::Utf8,
-            Err(_) => Encoding::Legacy,
-        };
-        let text = match encoding {
-            Encoding::Legacy => bytes.iter().copied().map(char::from).collect(),
-            _ => typed::decode(bytes).map_err(|_| text::NO_TABLE.to_string())?.into_owned(),
-        };
-        // Excel may name the separator in a first line such as `sep=;`.
-        let hint = text.strip_prefix("sep=").and_then(|rest| rest.split_once('\n'));
-        let hint = hint.filter(|(separator, _)| separator.trim_end_matches('\r').len() == 1);
-        let (separator, text) = match hint {
-            Some((separator, rest)) => (separator.as_bytes()[0], rest),
-            None => (detect_separator(&text), text.as_str()),
-        };
-        let rows =
-            records(&format!("{text}\n"), separator).into_iter().filter(|(row, _)| !is_code_fence(row));
-        let (mut rows, mut has_open_quote): (Vec<_>, Vec<_>) =
-            rows.map(|(row, is_open)| (cells(row), is_open)).unzip();
+        let (format, text) = FileFormat::decode(bytes)?;
+        let (rows, has_open_quote): (Vec<_>, Vec<_>) = records(&text, format.separator)
+            .into_iter()
+            .map(|(row, is_open)| (if is_code_fence(&row) { Vec::new() } else { cells(row) }, is_open))
+            .unzip();
         let width = rows.iter().map(Vec::len).max().unwrap_or_default();
-        if rows.len().saturating_mul(width) > MAX_CELLS {
+        if rows.iter().filter(|row| !row.is_empty()).count().saturating_mul(width) > MAX_CELLS {
             return Err(text::too_many_cells(MAX_CELLS));
         }
-        if !rows.iter().any(|row| has_whole_code(row)) {
-            return Err(text::NO_CODES.to_string());
-        }
-        let mut first_code = first_code_row(&rows).unwrap_or_default();
-        let own_header = find_header(&rows[..first_code], &rows[first_code..]);
-        let header = own_header.unwrap_or_else(|| {
-            rows.insert(0, Vec::new());
-            has_open_quote.insert(0, false);
-            first_code += 1;
-            0
-        });
-        rows[header].resize(width, String::new());
-        rows[header].extend(encoding.translate(grade_headers));
         Ok(Table {
+            layout: Layout::detect(&rows).ok_or_else(|| text::NO_CODES.to_string())?,
             rows,
-            separator,
-            encoding,
-            has_separator_line: hint.is_some(),
+            has_open_quote,
+            width,
+            format,
             code_columns: CodeColumns::default(),
             graded_columns: BTreeSet::new(),
-            has_open_quote,
-            header,
-            has_header: own_header.is_some(),
-            first_code,
-            next: header + 1,
+            added_headings: format.translate(grade_headers),
+            grades: Vec::new(),
             tally: Tally::default(),
         })
     }
 
     /// Returns whether the encoding is unknown. Each character of the file's cells then stands for one byte.
     pub fn is_legacy(&self) -> bool {
-        self.encoding == Encoding::Legacy
+        self.format.is_legacy()
+    }
+
+    /// Returns the number of the header's row, or 0 if the list has none.
+    pub fn header_row(&self) -> usize {
+        self.layout.first_student()
+    }
+
+    /// Returns the number of a row that may be a heading with a sample code, or a student's. While there is one, nobody is
+    /// graded.
+    pub fn unclear_row(&self) -> Option<usize> {
+        self.layout.unclear.map(|row| row + 1)
+    }
+
+    /// Returns the numbers and cells of the rows that could be the header: those up to the first student's code, and any
+    /// without a code that follow it.
+    pub fn possible_headers(&self) -> impl Iterator<Item = (usize, &[String])> {
+        let is_possible =
+            |(number, row): &(usize, &[String])| *number <= self.layout.first_code + 1 || !has_code(row);
+        (1..)
+            .zip(self.rows.iter().map(Vec::as_slice))
+            .take_while(is_possible)
+            .filter(|(_, row)| !is_blank(row))
+    }
+
+    /// Makes the row with this number the header, or none for 0, and discards the grades. Call
+    /// [`find_code_columns`](Table::find_code_columns) afterwards.
+    ///
+    /// # Errors
+    /// Returns a message for the user if the row is blank or missing.
+    pub fn choose_header(&mut self, number: usize) -> Result<(), String> {
+        let header = number.checked_sub(1);
+        if header.is_some_and(|header| self.rows.get(header).is_none_or(|row| is_blank(row))) {
+            return Err(remarks::blank_header(number));
+        }
+        self.layout = Layout { header, unclear: None, ..self.layout };
+        self.discard_grades();
+        Ok(())
     }
 
     /// Returns the index of the column with this heading in the header, or else with this number, from 1, or else
@@ -153,42 +140,32 @@ impl Table {
     /// # Errors
     /// Returns a message that lists the columns, if there is no such column or there are several.
     pub fn find_column(&self, name: &str) -> Result<usize, String> {
-        let all = 0..self.input_width();
         let wanted = name.trim().to_lowercase();
-        let headed = |rows: &[Vec<String>]| {
+        let headed = |rows: &[&[String]]| {
             let has_heading =
                 |column: &usize| rows.iter().any(|row| cell(row, *column).to_lowercase() == wanted);
-            let columns: Vec<usize> = all.clone().filter(has_heading).collect();
+            let columns: Vec<usize> = (0..self.width).filter(has_heading).collect();
             (columns.len() == 1).then(|| columns[0])
         };
         let numbered = wanted.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
-        headed(&self.rows[self.header..=self.header])
-            .or(numbered.filter(|column| all.contains(column)))
-            .or_else(|| headed(&self.rows[..self.first_code]))
-            .ok_or_else(|| remarks::unknown_column(name, &self.names(&all.clone().collect())))
+        let above_codes = self.rows[..self.layout.first_code].iter().filter(|row| !row.is_empty());
+        headed(&[self.headings()])
+            .or(numbered.filter(|column| *column < self.width))
+            .or_else(|| headed(&above_codes.map(Vec::as_slice).collect::<Vec<_>>()))
+            .ok_or_else(|| self.unknown_column(name))
     }
 
-    /// Finds the columns with codes, and chooses them unless there is a [question](Table::question) about them.
+    /// Finds the columns with codes, and chooses them unless there is a [question](Table::column_question) about them.
+    /// An earlier choice among the same columns stays.
     pub fn find_code_columns(&mut self, assignment: &Assignment) {
-        // A row above the first code may be a header that resembles a student, such as one with the heading `1.0`.
-        let is_full = |row: &usize| filled_width(&self.rows[*row]) == self.input_width();
-        let header = if self.has_header { Some(self.header) } else { (1..self.first_code).find(is_full) };
-        let students = &self.rows[header.unwrap_or(self.header) + 1..];
-        self.code_columns = CodeColumns::find(header.map(|_| self.headings()), students, assignment);
-        if self.code_columns.ambiguity.is_none() {
-            self.choose_columns(self.code_columns.all.clone());
+        let found = CodeColumns::find(self.students(), self.width, assignment);
+        if found != self.code_columns {
+            self.choose_columns(if found.ambiguity.is_none() { found.all.clone() } else { BTreeSet::new() });
+            self.code_columns = found;
         }
     }
 
-    /// Returns the reason why the teacher has to choose among the [columns with codes](Table::code_columns), if any.
-    pub fn question(&self) -> Option<String> {
-        let columns = self.names(&self.code_columns.all);
-        Some(match self.code_columns.ambiguity? {
-            Ambiguity::SeveralColumns => remarks::several_columns(&columns),
-            Ambiguity::SameCode => remarks::same_code(&columns),
-        })
-    }
-
+    /// Returns the columns with codes. It is empty if the chosen header is below all codes.
     pub fn code_columns(&self) -> &BTreeSet<usize> {
         &self.code_columns.all
     }
@@ -204,28 +181,23 @@ impl Table {
     }
 
     pub fn discard_grades(&mut self) {
-        let width = self.input_width();
-        self.next = self.header + 1;
+        self.grades.clear();
         self.tally = Tally::default();
-        self.rows[self.next..].iter_mut().for_each(|row| row.truncate(width));
     }
 
-    /// Grades the next row. Returns `false` if none is left, or no column is chosen.
+    /// Grades the next row. Returns `false` if none is left, or the header or the columns have yet to be chosen.
     pub fn grade_next(&mut self, assignment: &Assignment) -> bool {
-        if self.graded_columns.is_empty() || self.next == self.rows.len() {
+        let (next, end) = self.progress();
+        if self.layout.unclear.is_some() || self.graded_columns.is_empty() || next == end {
             return false;
         }
-        if filled_width(&self.rows[self.next]) > 0 {
-            let (encoding, width) = (self.encoding, self.input_width());
-            let added = encoding.translate(|| {
-                let grade = self.grade(&self.rows[self.next], assignment);
-                self.tally.count(grade.as_ref());
-                grade_cells(grade, self.has_open_quote[self.next])
-            });
-            self.rows[self.next].resize(width, String::new());
-            self.rows[self.next].extend(added);
+        let mut added = None;
+        if !is_blank(&self.rows[next]) {
+            let grade = self.format.translate(|| self.grade(&self.rows[next], assignment));
+            self.tally.count(grade.as_ref());
+            added = Some(self.format.translate(|| grade_cells(grade, self.has_open_quote[next])));
         }
-        self.next += 1;
+        self.grades.push(added);
         true
     }
 
@@ -254,41 +226,16 @@ impl Table {
     }
 
     fn headings(&self) -> &[String] {
-        &self.rows[self.header][..self.input_width()]
+        self.layout.header.map_or(&[], |header| &self.rows[header])
     }
 
-    /// Returns a column's heading, or nothing if its encoding is unknown.
-    fn readable_heading(&self, column: usize) -> &str {
-        let heading = &self.rows[self.header][column];
-        if !self.is_legacy() || heading.is_ascii() { heading } else { "" }
-    }
-
-    /// Returns a column's number and heading.
-    pub fn column_name(&self, column: usize) -> String {
-        remarks::column(column + 1, self.readable_heading(column))
-    }
-
-    fn names(&self, columns: &BTreeSet<usize>) -> String {
-        columns.iter().map(|column| self.column_name(*column)).collect::<Vec<_>>().join(", ")
-    }
-
-    /// Returns sentences that quote the header and name the graded columns.
-    pub fn summary(&self) -> Vec<String> {
-        let mut sentences = Vec::new();
-        if self.has_header {
-            let headings = (0..self.input_width()).map(|column| self.readable_heading(column).trim());
-            sentences.push(remarks::header(&headings.filter(|text| !text.is_empty()).collect::<Vec<_>>()));
-        }
-        sentences.push(remarks::graded_columns(&self.names(&self.graded_columns)));
-        if self.rows[..=self.header].iter().any(|row| has_code(row)) {
-            sentences.push(remarks::CODE_IN_HEADING.to_string());
-        }
-        sentences
+    fn students(&self) -> &[Vec<String>] {
+        &self.rows[self.layout.first_student()..]
     }
 
     /// Returns the number of rows that are done, and that of all rows.
     pub fn progress(&self) -> (usize, usize) {
-        (self.next, self.rows.len())
+        (self.layout.first_student() + self.grades.len(), self.rows.len())
     }
 
     pub fn tally(&self) -> Tally {
@@ -297,52 +244,50 @@ impl Table {
 
     /// Returns the number of columns before the added ones.
     pub fn input_width(&self) -> usize {
-        self.rows[self.header].len() - ADDED_COLUMNS
+        self.width
     }
 
-    /// Returns the header and the graded rows.
-    pub fn graded_rows(&self) -> impl Iterator<Item = &[String]> {
-        self.rows[self.header..].iter().map(Vec::as_slice).filter(|row| row.len() > self.input_width())
+    /// Returns the header and the graded rows. Each has its own cells, which may be fewer than the columns, and the points,
+    /// total and remark.
+    pub fn graded_rows(&self) -> impl Iterator<Item = (&[String], &AddedCells)> {
+        let students = self.students().iter().zip(&self.grades);
+        let graded = students.filter_map(|(row, added)| Some((row.as_slice(), added.as_ref()?)));
+        [(self.headings(), &self.added_headings)].into_iter().chain(graded)
     }
 
-    /// Returns the table as CSV text.
+    /// Returns the table as CSV text. A list without a header gets one for the added columns.
     pub fn text(&self) -> String {
-        let separator = char::from(self.separator);
-        let mut text = if self.has_separator_line { format!("sep={separator}\n") } else { String::new() };
-        for row in &self.rows {
-            let mut cells: Vec<String> = row.iter().map(|cell| format_cell(cell, separator)).collect();
-            // Excel takes a file that begins with `ID` for the format SYLK.
-            if let Some(first) = cells.first_mut().filter(|first| text.is_empty() && first.starts_with("ID"))
-            {
-                *first = format!("\"{first}\"");
-            }
-            text.extend([&cells.join(&separator.to_string()), "\n"]);
-        }
-        // Without a byte order mark, Excel assumes a legacy encoding.
-        if self.is_legacy() || text.is_ascii() { text } else { format!("\u{feff}{text}") }
+        // Empty lines below a title stay, so that the header is found again.
+        let titles = self.rows[..self.layout.header.unwrap_or(0)].iter().skip_while(|row| row.is_empty());
+        let header = self.extended(self.headings(), &self.added_headings);
+        let students = self.students().iter().zip(&self.grades).filter(|(row, _)| !row.is_empty());
+        let students = students.map(|(row, added)| match added {
+            Some(added) => self.extended(row, added),
+            None => row.clone(),
+        });
+        self.format.text(titles.cloned().chain([header]).chain(students))
     }
 
     /// Returns the table as CSV in its original encoding.
     pub fn bytes(&self) -> Vec<u8> {
-        let text = self.text();
-        match self.encoding {
-            Encoding::Utf8 => text.into_bytes(),
-            Encoding::Utf16 => {
-                let text = format!("\u{feff}{}", text.trim_start_matches('\u{feff}'));
-                text.encode_utf16().flat_map(u16::to_le_bytes).collect()
-            }
-            Encoding::Legacy => text.chars().map(|letter| u8::try_from(letter).unwrap_or(b'?')).collect(),
-        }
+        self.format.encode(self.text())
+    }
+
+    fn extended(&self, row: &[String], added: &AddedCells) -> Vec<String> {
+        let mut cells = row.to_vec();
+        cells.resize(self.width, String::new());
+        cells.extend_from_slice(added);
+        cells
     }
 }
 
 /// Returns the headers of the added columns.
-fn grade_headers() -> [String; ADDED_COLUMNS] {
+fn grade_headers() -> AddedCells {
     [text::POINTS, text::OF, text::REMARK].map(|name| name.to_string())
 }
 
 /// Returns the points, total and remark to add for a student's grade.
-fn grade_cells(grade: Option<Result<Grade, GradeError>>, has_open_quote: bool) -> [String; ADDED_COLUMNS] {
+fn grade_cells(grade: Option<Result<Grade, GradeError>>, has_open_quote: bool) -> AddedCells {
     let (points, total, mut notes) = match grade {
         None => (String::new(), String::new(), vec![text::WITHOUT_CODE.to_string()]),
         Some(Err(error)) => (String::new(), String::new(), vec![error.to_string()]),
@@ -355,18 +300,4 @@ fn grade_cells(grade: Option<Result<Grade, GradeError>>, has_open_quote: bool) -
     }
     notes.retain(|note| !note.is_empty());
     [points, total, notes.join("; ")]
-}
-
-/// Formats a cell, so that spreadsheets do not evaluate it as a formula and terminals receive no control
-/// sequences. The `csv` crate cannot quote selected cells.
-fn format_cell(cell: &str, separator: char) -> String {
-    let starts_with_control = cell.starts_with(['\t', '\r', '\n']);
-    let cell = cell.replace(|letter: char| letter.is_ascii_control() && !matches!(letter, '\t' | '\n'), "");
-    let is_formula = |text: &str| text.trim_start().starts_with(FORMULA_PREFIXES);
-    let prefix = if starts_with_control || is_formula(&cell) { "'" } else { "" };
-    // A spreadsheet may split unquoted cells at other separators, too.
-    let needs_quotes = !prefix.is_empty()
-        || cell.contains([separator, '"', '\n'])
-        || cell.split([',', ';', '\t', ' ', '|']).any(is_formula);
-    if needs_quotes { format!("\"{prefix}{}\"", cell.replace('"', "\"\"")) } else { cell }
 }

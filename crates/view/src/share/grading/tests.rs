@@ -15,8 +15,8 @@ fn code(points: usize) -> String {
     code_of_lesson(Some("quiz"), &[[1, 1], [2, 1], [2, 2]][points], Some(&key))
 }
 
-/// Returns a list, and the true points of each student.
-fn class(seed: u64) -> (String, Vec<Option<usize>>) {
+/// Returns a list with a header, the students' column, and the true points of each student.
+fn class(seed: u64) -> (String, usize, Vec<Option<usize>>) {
     let mut random = Pcg32::new(seed, 1);
     let mut below = |bound: usize| random.next_u32() as usize % bound;
     let size = [1, 3, 5, 12][below(4)];
@@ -62,25 +62,35 @@ fn class(seed: u64) -> (String, Vec<Option<usize>>) {
             line.extend(["\t", cell]);
         }
     }
-    (lines.join("\n"), points)
+    let own = 1 + columns.iter().position(|(heading, _)| *heading == "Own").unwrap();
+    (lines.join("\n"), own, points)
 }
 
 fn grade(table: &mut Table, assignment: &Assignment) -> Vec<(Option<usize>, String)> {
     while table.grade_next(assignment) {}
-    let width = table.input_width();
-    table.graded_rows().skip(1).map(|row| (row[width].parse().ok(), row[width + 2].clone())).collect()
+    table
+        .graded_rows()
+        .skip(1)
+        .map(|(_, [points, _, remark])| (points.parse().ok(), remark.clone()))
+        .collect()
 }
 
 #[test]
 fn each_row_has_its_true_points_or_nobody_is_graded() {
-    let assignment = Assignment::of_scripts(Some("quiz"), [Script::parse(LESSON).unwrap()]);
+    let assignment = Assignment::of_own_script(Some("quiz"), Script::parse(LESSON).unwrap());
     seeds::for_each(0..seeds::count(500).max(200), |seed| {
-        let (list, true_points) = class(seed);
+        let (list, own, true_points) = class(seed);
+        let (header, students) = list.split_once('\n').unwrap();
+        let (list, header_row) = match seed % 3 {
+            0 => (students.to_owned(), 0),
+            1 => (format!("{header}\n{students}"), 1),
+            _ => (format!("Course:\tDistributed Systems\n\n{header}\n{students}"), 3),
+        };
         let mut table = Table::read(list.as_bytes()).unwrap();
-        let own = table.find_column("Own").unwrap();
+        assert_eq!((table.header_row(), table.unclear_row()), (header_row, None), "{list}");
         table.find_code_columns(&assignment);
         assert!(table.code_columns().contains(&own), "{list}");
-        if table.question().is_some() {
+        if table.column_question().is_some() {
             assert_eq!(grade(&mut table, &assignment), [], "{list}");
             assert!(table.input_width() > 2, "{list}");
             table.choose_columns([own].into());
