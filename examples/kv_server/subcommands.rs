@@ -6,7 +6,7 @@ use crate::copy_subcommand::copy;
 use crate::store::Store;
 use crate::trace::TraceWriter;
 use raftglass::kv::{Answer, ClientId, Command};
-use raftglass::node::tcp::{Failure, NoAnswer, Server, random_number};
+use raftglass::node::tcp::{Failure, Journal, NoAnswer, Server, random_number};
 use std::ffi::OsString;
 use std::io::{self, ErrorKind, Write as _};
 use std::process::ExitCode;
@@ -62,18 +62,20 @@ fn print_error(line: impl std::fmt::Display) {
 
 fn report_creation(result: Result<(), Failure>) -> ExitCode {
     let Err(failure) = result else { return ExitCode::SUCCESS };
-    print_error(failure_message(&failure));
+    print_error(with_subcommands(&failure));
     ExitCode::FAILURE
 }
 
-fn run_server(options: ServerOptions) -> ExitCode {
+fn run_server(mut options: ServerOptions) -> ExitCode {
     let (id, server_log) = (options.settings.id, options.settings.journal.clone());
+    let output = server_log.clone();
+    options.settings.journal = Journal::new(move |line| output.note(with_subcommands(&line)));
     match start_server(options) {
         Ok(server) => {
             let line = format!("{id} listens at {}", server.address());
             // Print on another thread, so that the server does not block if its output is never read.
             let _ = thread::Builder::new().spawn(move || print_line(&line, ExitCode::SUCCESS));
-            server_log.note(format_args!("{id}: {}", failure_message(&server.run())));
+            server_log.note(format_args!("{id}: {}", with_subcommands(&server.run())));
         }
         Err(error) => server_log.note(format_args!("{id}: {error}")),
     }
@@ -88,15 +90,17 @@ fn start_server(options: ServerOptions) -> Result<Server<Store>, String> {
             .map_err(|error| format!("cannot write a trace to {}: {error}", file.display()))?;
         settings.watch(move |event| trace.record(event));
     }
-    Server::start(settings, Store::default()).map_err(|failure| failure_message(&failure))
+    Server::start(settings, Store::default()).map_err(|failure| with_subcommands(&failure))
 }
 
-/// Formats a failure, with the subcommands in place of the library's methods.
-fn failure_message(failure: &Failure) -> String {
-    let message = failure.to_string();
+/// Formats a message of the library, with this program's subcommands and options in place of the library's items.
+fn with_subcommands(message: &impl std::fmt::Display) -> String {
     message
+        .to_string()
         .replace("`create_directory`", "`kv_server create`")
         .replace("`create_replacement`", "`kv_server replace`")
+        .replace("`newest_log`", "`kv_server copy`")
+        .replace("`Quorum::Survivors`", "`--survivors`")
 }
 
 fn run_client(target: Target, command: Command) -> ExitCode {

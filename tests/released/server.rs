@@ -6,18 +6,27 @@ use super::process::place;
 use super::waiting::PATIENCE;
 use raftglass::kv::{ClientId, Command};
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-/// Opens copies of the directories of S1 to S3.
-fn assert_goes_on(name: &str) {
-    let released = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/disks").join(name);
+fn fixture(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/disks").join(name)
+}
+
+/// Replaces the directory `to` with a copy of `from`.
+fn copy_directory(from: &Path, to: &Path) {
+    let _ = fs::remove_dir_all(to);
+    fs::create_dir(to).unwrap();
+    for file in fs::read_dir(from).unwrap().map(Result::unwrap) {
+        fs::copy(file.path(), to.join(file.file_name())).unwrap();
+    }
+}
+
+/// Opens copies of the directories of S1 to S3, and returns the running cluster.
+fn assert_goes_on(name: &str) -> Cluster {
+    let released = fixture(name);
     let data = place(&format!("released-{name}"));
     for server in ["S1", "S2", "S3"] {
-        fs::create_dir(data.join(server)).unwrap();
-        for file in fs::read_dir(released.join(server)).unwrap() {
-            let file = file.unwrap();
-            fs::copy(file.path(), data.join(server).join(file.file_name())).unwrap();
-        }
+        copy_directory(&released.join(server), &data.join(server));
     }
     // A key and what it held, a line each.
     let answers = fs::read_to_string(released.join("answers")).unwrap();
@@ -44,6 +53,7 @@ fn assert_goes_on(name: &str) {
             assert_eq!(current, upgrade, "{name}: S{server}");
         }
     }
+    cluster
 }
 
 #[test]
@@ -96,4 +106,18 @@ fn newly_created_directories_form_a_cluster() {
 #[test]
 fn a_created_replacement_joins() {
     assert_goes_on("replacement");
+}
+
+/// S3 has replaced the directory `S3-old`. In a second incident, the directory `S1-diverged` has recorded a stop.
+#[test]
+fn admission_terms_and_a_recorded_stop_still_refuse_their_directories() {
+    let mut cluster = assert_goes_on("admitted");
+    for (server, directory, refusal) in
+        [(3, "S3-old", "was replaced"), (1, "S1-diverged", "Another server has lost data")]
+    {
+        cluster.kill(server);
+        copy_directory(&fixture("admitted").join(directory), &cluster.disk(server));
+        let log = cluster.start_error(server);
+        assert!(log.contains(refusal) && !log.contains("unknown files"), "{log}");
+    }
 }

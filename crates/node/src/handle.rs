@@ -47,7 +47,7 @@ pub use file_disk::FileDisk;
 pub use leader::propose_to_leader;
 pub use network::{Inbox, LocalNetwork, Network};
 pub use pending::Pending;
-pub use status::{ServerRole, Status};
+pub use status::{ServerRole, Status, Wait};
 
 use crate::node::{TooLarge, panic_message};
 use crate::runtime::panics::catch_panic;
@@ -190,7 +190,8 @@ impl<M: StateMachine> Handle<M> {
         &self.0.shared
     }
 
-    /// Returns the server's term, role and leader. They may change at any moment.
+    /// Returns the server's term, role and leader, and whether it [is ready](Status::is_ready). They may change at any
+    /// moment.
     #[must_use]
     pub fn status(&self) -> Status {
         self.shared().lock().status
@@ -258,7 +259,8 @@ impl<M: StateMachine> Handle<M> {
     /// before you reopen a database or a socket that they held: the status `Stopped` may come earlier.
     ///
     /// # Errors
-    /// Returns [`Error::Failed`] if the server stopped by itself, for example because its disk failed.
+    /// Returns [`Error::Failed`] if the server stopped by itself, for example because its disk failed, or because it
+    /// has [diverged](crate::node::Divergence).
     pub fn stopped(&self) -> Pending<()> {
         self.shared().stopped()
     }

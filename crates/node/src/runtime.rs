@@ -2,8 +2,10 @@
 
 pub(crate) mod atomic_file;
 pub(crate) mod disk_thread;
+pub(crate) mod divergence_file;
 pub(crate) mod host;
 pub(crate) mod oneshot;
+pub(crate) mod open_directory;
 pub(crate) mod panics;
 pub(crate) mod time;
 

@@ -1,5 +1,6 @@
 //! Tests of `Handle`. Its servers run on real time, so no test relies on a leader staying in office.
 
+mod divergence;
 mod history;
 mod max_queue_time;
 mod start;

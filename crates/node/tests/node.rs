@@ -2,6 +2,7 @@
 
 mod availability;
 mod clocks;
+mod divergence;
 mod event_loop;
 mod fault_injection;
 mod tcp;
@@ -13,6 +14,8 @@ mod tcp_first_start;
 mod tcp_handle;
 pub mod tcp_in_process;
 mod tcp_new_log;
+mod tcp_refusals;
+mod tcp_replacement;
 mod tcp_stateful_service;
 mod timed_cluster;
 

@@ -3,7 +3,7 @@
 
 use super::client::Client;
 use super::cluster::Cluster;
-use super::process::{Process, place, program};
+use super::process::{Process, place, prepare, program};
 use super::startup::{SingleServer, client, set};
 use super::waiting::PATIENCE;
 use raftglass::kv::{ClientId, Command};
@@ -265,6 +265,15 @@ fn loss_of_first_release_disk_is_detected_after_opening() {
         copy(&released.join(disk).join("S1"), &single.data());
         assert_missing_state_is_detected(&single);
     }
+}
+
+#[test]
+fn server_log_names_the_subcommands() {
+    let single = SingleServer(place("subcommands"));
+    prepare("replace", &single.command()).expect("a new directory");
+    let server = single.start();
+    server.wait_for_log("repeat `kv_server replace` with its peers");
+    server.wait_for_log("run `kv_server create`");
 }
 
 /// An empty mount point looks like a new directory.

@@ -2,7 +2,7 @@
 
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, rename, rm } from "node:fs/promises";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -45,9 +45,10 @@ export class Cluster {
     await promisify(execFile)(program, [step, ...this.#options(number)], { cwd: this.folder });
   }
 
-  #options(number) {
+  #options(number, data = `S${number}`) {
     const peers = SERVERS.filter((peer) => peer !== number).map((peer) => `${peer}=${this.addresses[peer - 1]}`);
-    return ["--id", `${number}`, "--listen", this.addresses[number - 1], "--peers", peers.join(), "--data", `S${number}`];
+    const timing = ["--election-timeout", "150..300", "--heartbeat", "40"];
+    return ["--id", `${number}`, "--listen", this.addresses[number - 1], "--peers", peers.join(), "--data", data, ...timing];
   }
 
   /** Starts `program` as the server with this number, after killing the previous one. */
@@ -55,6 +56,20 @@ export class Cluster {
     await this.kill(number);
     const child = spawn(program, this.#options(number), { cwd: this.folder, stdio: ["ignore", "ignore", "inherit"] });
     this.#servers.set(number, { child, closed: once(child, "close") });
+  }
+
+  /** Moves a server's directory to `old`, and starts `program` on a replacement. */
+  async replace(number, program, old) {
+    await this.kill(number);
+    await rename(join(this.folder, `S${number}`), join(this.folder, old));
+    await this.prepare("replace", number, program);
+    await this.start(number, program);
+  }
+
+  /** Runs `program` as a server on the directory `data`, in place of the previous one. Rejects with its log when it stops. */
+  async runOn(number, program, data) {
+    await this.kill(number);
+    await promisify(execFile)(program, this.#options(number, data), { cwd: this.folder, timeout: 60_000 });
   }
 
   async kill(...numbers) {

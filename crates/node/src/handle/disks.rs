@@ -4,6 +4,7 @@ use crate::runtime::{format_servers, lock};
 use raftglass_raft::{Durable, ServerId, ServerSet, Write};
 use std::fmt;
 use std::io;
+use std::path::Path;
 use std::sync::{Arc, Mutex};
 
 /// Stable storage for one server's term, vote and log. `examples/own_io.rs` implements it.
@@ -35,6 +36,12 @@ pub trait Persister: Send + 'static {
     #[doc(hidden)]
     fn may_block(&self) -> bool {
         true
+    }
+
+    /// Returns the directory in which a [divergence](crate::node::Divergence) is recorded.
+    #[doc(hidden)]
+    fn data_directory(&self) -> Option<&Path> {
+        None
     }
 }
 

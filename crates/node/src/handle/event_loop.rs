@@ -5,15 +5,17 @@ use super::release::await_release;
 use super::server::{Event, Server};
 use super::shared::Shared;
 use super::{Config, Handle, Inbox, Network, Persister, StateMachine, Status};
-use crate::node::{Packet, Transport, takeover};
-use crate::runtime::MAX_EVENTS_PER_TURN;
+use crate::node::{Divergence, Packet, Transport, takeover};
 use crate::runtime::disk_thread::DiskThread;
 use crate::runtime::host::{Host, HostDisk};
+use crate::runtime::open_directory::OpenDirectory;
 use crate::runtime::panics::catch_panic;
 use crate::runtime::time::now;
+use crate::runtime::{MAX_EVENTS_PER_TURN, divergence_file};
 use crate::store::StorageError;
 use raftglass_raft::Write;
 use std::io;
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 
@@ -44,6 +46,7 @@ pub(super) fn start<M: StateMachine<Answer: Send> + Send + 'static>(
         events: Arc::downgrade(&inbox_sender),
     })?;
 
+    let directory = disk.data_directory().map(|path| (path.into(), OpenDirectory::new(path)));
     let host = Host {
         transport: NetworkTransport(network),
         disk: start_disk(disk, sender.clone())?,
@@ -55,7 +58,7 @@ pub(super) fn start<M: StateMachine<Answer: Send> + Send + 'static>(
     let wake = move || _ = sender.try_send(Event::Wake);
     let shared = Shared::new(Status::recovered(id, &durable), config.clone(), now, wake);
     let server = Server::start(config, id, members, durable, host, machine);
-    let event_loop = EventLoop { events, _inbox_sender: inbox_sender, server };
+    let event_loop = EventLoop { events, _inbox_sender: inbox_sender, server, directory };
     Handle::spawn(shared, |driver| event_loop.run(driver))
 }
 
@@ -78,13 +81,30 @@ struct EventLoop<N, M: StateMachine> {
     events: Receiver<Event>,
     _inbox_sender: Arc<SyncSender<Event>>,
     server: Server<Host<NetworkTransport<N>>, M>,
+    /// The directory of a `FileDisk`, with its path for messages.
+    directory: Option<(PathBuf, OpenDirectory)>,
 }
 
 impl<N: Network, M: StateMachine> EventLoop<N, M> {
     fn run(mut self, driver: &mut Driver<M>) -> Result<(), String> {
-        let result = self.serve(driver);
+        let mut result = self.serve(driver);
+        // The record comes first, because the program may exit as soon as it learns of the stop.
+        if let Some(divergence) = self.server.node.divergence() {
+            result = Err(self.record(divergence));
+        }
         driver.close(&result);
         result
+    }
+
+    /// Records a divergence if the disk is a directory, and returns the message for the operator.
+    fn record(&self, divergence: Divergence) -> String {
+        let Some((path, directory)) = &self.directory else {
+            return format!(
+                "this server has diverged: {divergence}. Keep its disk, which may hold the only copy of those commands. A restart \
+                 gives them up"
+            );
+        };
+        divergence_file::message(path, &divergence_file::record(directory, divergence))
     }
 
     fn serve(&mut self, driver: &mut Driver<M>) -> Result<(), String> {

@@ -4,6 +4,7 @@ use super::Persister;
 use super::disks::{check_owner, owner_text};
 use crate::node::takeover;
 use crate::runtime::atomic_file::write_atomically;
+use crate::runtime::divergence_file;
 use crate::store::member_format::{self, FILE_NAME as OWNER_FILE};
 use crate::store::{LogFile, OpenError};
 use raftglass_raft::{Durable, ServerId, ServerSet, Write};
@@ -79,6 +80,9 @@ impl FileDisk {
             Err(OpenError::Exists(_)) => return Err(HAS_DISK.into()),
             opened => opened?,
         };
+        if let Some(reason) = divergence_file::read(&self.directory) {
+            return Err(divergence_file::message(&self.directory, &reason).into());
+        }
         let durable =
             file.recover().map_err(|corruption| format!("the log is missing or damaged ({corruption})"))?;
         let has_owner_file = self.check_owner_file(owner)?;
@@ -134,5 +138,9 @@ impl Persister for FileDisk {
 
     fn announce_max_command_bytes(&mut self, bytes: usize) {
         self.max_command_bytes = bytes;
+    }
+
+    fn data_directory(&self) -> Option<&Path> {
+        Some(&self.directory)
     }
 }

@@ -212,7 +212,7 @@ impl<M: StateMachine> Shared<M> {
             return;
         }
         state.closed = Some(error.clone());
-        let status = Status { role: ServerRole::Stopped, leader: None, ..state.status };
+        let status = Status { role: ServerRole::Stopped, leader: None, waits_for: None, ..state.status };
         let awaiting_change = state.set_status(status);
         state.releasing = Some(Releasing::new(state.status.id));
         let requests = mem::take(&mut state.requests);

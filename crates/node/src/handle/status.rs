@@ -1,6 +1,8 @@
 //! The state that a server reports to its handles.
 
-use raftglass_raft::{Durable, Index, Raft, Role, ServerId, Term};
+use crate::runtime::format_servers;
+use raftglass_raft::{Durable, Index, Raft, Role, ServerId, ServerSet, Term};
+use std::fmt;
 
 /// The state of a server at one moment, from [`Handle::status`](super::Handle::status).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -16,9 +18,44 @@ pub struct Status {
     pub leader: Option<ServerId>,
     /// Index of the last applied log entry. The log also has entries that are not your commands.
     pub applied: Index,
-    /// Number of entries that the server must apply before it can answer. After a restart, wait for 0 before you
-    /// stop the next server. A new leader counts the entries that it has inherited.
+    /// Number of entries that the server must apply before it can answer. A new leader counts the entries that it has
+    /// inherited.
     pub backlog: u64,
+    /// The reason why a running server is not [ready](Status::is_ready).
+    pub waits_for: Option<Wait>,
+}
+
+/// The step that a server must complete before it is [ready](Status::is_ready).
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Wait {
+    /// A TCP server with a new directory has not joined its cluster, because of these peers. Its server log has the
+    /// details.
+    Admission(ServerSet),
+    /// A TCP server that replaces a lost disk does not count towards a majority until it has all committed entries.
+    CatchUp,
+    /// The server has a [backlog](Status::backlog).
+    Backlog,
+}
+
+impl Wait {
+    /// Returns the wait for a backlog of this many entries, if there are any.
+    pub(crate) fn for_backlog(entries: u64) -> Option<Wait> {
+        if entries > 0 { Some(Wait::Backlog) } else { None }
+    }
+}
+
+impl fmt::Display for Wait {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Wait::Admission(peers) if peers.is_empty() => f.write_str("waiting to join"),
+            Wait::Admission(peers) => write!(f, "waiting for {} before it can join", format_servers(*peers)),
+            Wait::CatchUp => f.write_str(
+                "waiting to catch up after its replacement; until then, it does not count towards a majority",
+            ),
+            Wait::Backlog => f.write_str("waiting to apply its backlog"),
+        }
+    }
 }
 
 /// A server's role (§5.1), or that it has stopped.
@@ -42,6 +79,13 @@ impl Status {
         self.role == ServerRole::Leader
     }
 
+    /// Returns whether the server runs, has joined its cluster, may vote, and has no backlog. After a start or a
+    /// replacement, wait for this before you stop the next server. It does not show that a majority is running.
+    #[must_use]
+    pub fn is_ready(&self) -> bool {
+        self.role != ServerRole::Stopped && self.waits_for.is_none()
+    }
+
     pub(super) fn has_same_leadership(&self, other: &Status) -> bool {
         self.term == other.term && self.role == other.role && self.leader == other.leader
     }
@@ -49,10 +93,20 @@ impl Status {
     pub(crate) fn recovered(id: ServerId, durable: &Durable) -> Status {
         let term = durable.term();
         let backlog = durable.log().last_index().0;
-        Status { id, term, role: ServerRole::Follower, leader: None, applied: Index::ZERO, backlog }
+        let waits_for = Wait::for_backlog(backlog);
+        Status {
+            id,
+            term,
+            role: ServerRole::Follower,
+            leader: None,
+            applied: Index::ZERO,
+            backlog,
+            waits_for,
+        }
     }
 
-    pub(super) fn running(raft: &Raft, backlog: u64) -> Status {
+    /// `membership` is the wait of a server that is not a full member yet.
+    pub(super) fn running(raft: &Raft, backlog: u64, membership: Option<Wait>) -> Status {
         let role = match raft.role() {
             Role::Follower(_) => ServerRole::Follower,
             Role::Candidate(_) => ServerRole::Candidate,
@@ -65,6 +119,7 @@ impl Status {
             leader: raft.leader(),
             applied: raft.last_applied(),
             backlog,
+            waits_for: membership.or(Wait::for_backlog(backlog)),
         }
     }
 }

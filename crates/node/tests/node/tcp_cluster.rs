@@ -152,6 +152,11 @@ impl Cluster {
         LineClient::new([self.proxy(number).address.to_string()]).status().unwrap_or_default()
     }
 
+    /// Waits until the status of a server ends with `readiness`.
+    pub fn wait_for_status(&self, number: u8, readiness: &str) {
+        wait_for(readiness, || self.status(number).ends_with(readiness).then_some(()));
+    }
+
     /// Waits for a leader, and returns its number.
     pub fn leader(&self) -> u8 {
         wait_for("a leader", || {

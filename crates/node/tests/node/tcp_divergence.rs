@@ -386,7 +386,7 @@ fn replaced_server_has_a_disk_only_once_it_has_caught_up() {
     let outcome = super::tcp_cluster::wait_for("the decision of S3", || {
         cluster.logged("S3 cannot replace").or_else(|| cluster.logged("S3 replaces the lost data"))
     });
-    assert!(outcome.contains("cannot replace") && outcome.contains("copy"), "{outcome}");
+    assert!(outcome.contains("cannot replace") && outcome.contains("start a new log"), "{outcome}");
 }
 
 #[test]

@@ -89,8 +89,9 @@ fn rolling_restart_skips_the_server_with_a_backlog() {
         servers[at] = spawn(&cluster, at as u8 + 1, brake);
         wait_for("the replay to begin", || (servers[at].status().applied.0 > 5).then_some(()));
     }
-    wait_for("S3 to be ready", || (servers[2].status().backlog == 0).then_some(()));
+    wait_for("S3 to be ready", || servers[2].status().is_ready().then_some(()));
     wait_for("the backlog of S2", || cluster.status(2).contains(" backlog ").then_some(()));
+    assert!(cluster.status(2).ends_with(" waiting to apply its backlog") && !servers[1].status().is_ready());
 
     servers[0].stop().wait().unwrap();
     assert_eq!(servers[2].propose("x").wait(), Ok(10_001));

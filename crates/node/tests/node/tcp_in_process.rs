@@ -180,11 +180,11 @@ fn warns_once_when_the_log_outgrows_memory() {
     };
     // The status includes the log's size only after admission.
     client.ask("add one").expect("an answer");
-    assert!(status().ends_with(" log 0 MB"), "{}", status());
+    assert!(status().contains(" log 0 MB "), "{}", status());
     for _ in 0..300 {
         client.ask(&large).expect("an answer");
     }
-    assert!(status().ends_with(" log 3 MB"), "{}", status());
+    assert!(status().contains(" log 3 MB "), "{}", status());
     let warnings = server_log.try_iter().filter(|line| line.contains("move to a new log soon"));
     assert_eq!(warnings.count(), 1);
 }

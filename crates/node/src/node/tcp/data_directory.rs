@@ -4,11 +4,12 @@ use super::failure::Failure;
 use super::member_file::Member;
 use super::server_log::Level;
 use super::settings::Settings;
-use crate::store::{LogFile, OpenError, member_format};
+use crate::runtime::divergence_file;
+use crate::store::{LogFile, OpenError, admitted_format, member_format};
 use raftglass_raft::{Durable, Index, Log, Term, Write};
 
 /// The files beside the log. Versions 0.4 to 0.9 wrote `upgrade`, which is ignored.
-const KNOWN_FILES: [&str; 2] = [member_format::FILE_NAME, "upgrade"];
+const KNOWN_FILES: [&str; 3] = [member_format::FILE_NAME, admitted_format::FILE_NAME, "upgrade"];
 
 impl Settings {
     /// Creates the data directory for a server's first start. The server joins once all other members have confirmed
@@ -25,7 +26,7 @@ impl Settings {
     }
 
     /// Creates the data directory for a server whose disk is permanently lost. The server waits until it has reached
-    /// all peers, and votes again once it has all committed entries. Like
+    /// all peers, and votes again once it has all committed entries. Once it has joined, the old directory is refused. Like
     /// [`create_directory`](Settings::create_directory), this is a one-time job.
     ///
     /// # Errors
@@ -62,6 +63,9 @@ pub(super) fn recover(settings: &Settings) -> Result<(LogFile, Durable, Member),
         OpenError::Missing(data) => Failure::NoDisk(data),
         error => Failure::Directory(error),
     })?;
+    if let Some(reason) = divergence_file::read(data) {
+        return Err(Failure::Diverged(data.clone(), reason));
+    }
     warn_about_unknown_files(settings, &file);
     let durable =
         file.recover().map_err(|corruption| Failure::Corrupt(file.path_of(&corruption.cell), corruption))?;

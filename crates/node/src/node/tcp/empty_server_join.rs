@@ -8,28 +8,31 @@
 //! cluster: the one that does not reply may hold acknowledged entries. A newcomer that learns that it was met records
 //! that, too, because the peer may be unreachable at the next start.
 
+use super::announcement::announce_replacement;
 use super::event::Event;
 use super::failure::Failure;
 use super::frames::invalid_data;
 use super::identity::Identity;
 use super::member_file::Admission;
-use super::membership_reply::{MembershipReply, PeerState};
+use super::membership_reply::{IO_TIMEOUT, MembershipReply, PeerState};
 use super::server_log::Level;
 use super::settings::Settings;
+use super::wrapped_stream::Stream;
 use crate::runtime::format_servers;
 use crate::runtime::time::instant_now;
-use raftglass_raft::{ServerId, ServerSet, Term};
+use raftglass_raft::{Index, ServerId, ServerSet, Term};
 use std::collections::BTreeMap;
 use std::io;
+use std::mem;
+use std::sync::Weak;
 use std::sync::mpsc::SyncSender;
-use std::sync::{Arc, Weak};
 use std::thread;
 use std::time::Duration;
 
 /// Delay between two rounds in which a newcomer asks its peers whether it may join.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
-/// Time that a newcomer waits to join the cluster before it logs the reason.
+/// Time that a newcomer waits for a peer's reply before it logs that.
 const WARNING_DELAY: Duration = Duration::from_secs(3);
 
 /// The decision, derived from the peers' replies, whether a newcomer may join the cluster.
@@ -41,8 +44,20 @@ enum Verdict {
     /// The given peer has worked with this server before, so the empty data directory means that the disk was
     /// lost.
     DiskLost(ServerId),
-    /// No decision is possible yet, for the given reason.
-    Undecided(String),
+    /// No decision is possible yet, because of the given peers. The string has the reason and the advice.
+    Undecided(ServerSet, String),
+}
+
+/// Advice for a server that was declared lost in a cluster that has no member.
+const NEW_CLUSTER_ADVICE: &str =
+    "empty its directory, and run `create_directory`. Otherwise check the disks: are they mounted?";
+
+/// Returns the reason for which a newcomer waits for `peers` that have given no usable reply.
+fn unreachable_reason(peers: ServerSet) -> String {
+    format!(
+        "is waiting for {}, because all servers must confirm. Start them, or correct their addresses.",
+        format_servers(peers)
+    )
 }
 
 /// Returns a peer that has met `server`.
@@ -66,7 +81,7 @@ fn decide(
     replace: bool,
 ) -> Verdict {
     let (mut lost, mut latest_term) = (ServerSet::EMPTY, None);
-    let mut intact_count = 0;
+    let mut intact = ServerSet::EMPTY;
     for (peer, state) in states {
         match *state {
             PeerState::Newcomer { replace, has_run } => {
@@ -76,30 +91,49 @@ fn decide(
             }
             PeerState::Member { term, is_catching_up, .. } => {
                 latest_term = latest_term.max(Some(term));
-                intact_count += usize::from(!is_catching_up);
+                if !is_catching_up {
+                    intact.insert(*peer);
+                }
             }
         }
     }
     let unreachable: ServerSet = peers.iter().filter(|peer| !states.contains_key(peer)).collect();
     let majority = peers.len().div_ceil(2) + 1;
     // A replacement belongs to an existing cluster, so it never helps to form a new one.
-    let may_be_new = !replace || latest_term.is_some();
+    let has_members = latest_term.is_some();
+    let may_be_new = !replace || has_members;
+    let lost_names = format_servers(lost);
     match known_to {
         Some(peer) if !replace => Verdict::DiskLost(peer),
-        _ if !unreachable.is_empty() => {
-            Verdict::Undecided(format!("is waiting for {}, because all servers must confirm", format_servers(unreachable)))
-        }
+        _ if !unreachable.is_empty() => Verdict::Undecided(unreachable, unreachable_reason(unreachable)),
         None if lost.is_empty() && may_be_new => Verdict::Admitted(None),
-        None if !replace => {
-            Verdict::Undecided(format!(
-                "is waiting for {}, whose data is lost. In a new cluster, run `create_directory` there instead of `create_replacement`",
-                format_servers(lost)
-            ))
+        None if !replace && has_members => {
+            Verdict::Undecided(lost, format!("is waiting for {lost_names}, whose data is lost. Follow the advice in the log there."))
         }
+        None if !replace => Verdict::Undecided(
+            lost,
+            format!(
+                "is waiting for {lost_names}, whose data is declared lost, but no server has joined a cluster. If the cluster is new, \
+                 stop each such server, {NEW_CLUSTER_ADVICE}"
+            ),
+        ),
+        _ if peers.is_empty() => Verdict::Undecided(
+            peers,
+            "cannot replace its disk: it has no peers. Stop it, and repeat `create_replacement` with its peers. A cluster of one \
+             can only start again without its data: run `create_directory`."
+                .into(),
+        ),
+        _ if !has_members => Verdict::Undecided(
+            peers,
+            format!(
+                "cannot replace its disk: no server has joined a cluster. If the cluster is new, stop this server, {NEW_CLUSTER_ADVICE}"
+            ),
+        ),
         // In a cluster of two, the other server has all committed entries, and no voter can have more.
-        _ if intact_count < majority.min(peers.len()).max(1) => Verdict::Undecided(
-            "cannot replace its disk: too few of the other servers have all their data. If they do not catch up, begin a new log \
-             from the servers that have theirs, as `kv_server copy` does"
+        _ if intact.len() < majority.min(peers.len()) => Verdict::Undecided(
+            peers.iter().filter(|peer| !intact.contains(*peer)).collect(),
+            "cannot replace its disk: too few of the other servers have all their data. If they do not catch up, stop all servers, \
+             and start a new log from those that have theirs, with `newest_log`."
                 .into(),
         ),
         _ => Verdict::Admitted(latest_term.map(Term::next)),
@@ -125,9 +159,25 @@ fn log_generation(
     }
 }
 
+/// Checks that the log to which this server is admitted can continue or rebuild the service's state.
+fn check_state(settings: &Settings, admission: &Admission) -> Result<(), Failure> {
+    let (term, applied) = (admission.abstain_until, settings.applied);
+    // The service would skip the first `applied` entries of the new log.
+    if let Some(applied) = applied.filter(|applied| term.is_none() && *applied > Index::ZERO) {
+        return Err(Failure::NoLog(settings.data.clone(), applied));
+    }
+    // The log rebuilds the state only if both began with the same one.
+    if term.is_some() && applied == Some(Index::ZERO) && admission.generation.is_none() {
+        return Err(Failure::UnverifiedState);
+    }
+    Ok(())
+}
+
+/// A peer, and the reason why an exchange with it failed.
+type PeerError = (ServerId, io::Error);
+
 /// The state of the thread that asks the peers whether this server may join.
 pub(super) struct Newcomer {
-    pub(super) identity: Arc<Identity>,
     pub(super) settings: Settings,
     /// A peer that has met this server.
     pub(super) known_to: Option<ServerId>,
@@ -148,33 +198,56 @@ impl Newcomer {
     /// Returns `Ok(None)` if the request was cancelled.
     fn poll_peers(&mut self) -> Result<Option<Admission>, Failure> {
         let (peers, started) = (self.settings.peers.keys().copied().collect(), instant_now());
-        let (mut previous, mut last_logged) = (None, String::new());
+        let (mut previous, mut last_logged, mut last_awaited) = (None, String::new(), peers);
         while self.waiter.strong_count() > 0 {
-            let (replies, errors) = self.query_peers();
+            // A cluster's name holds for one round only, because the next may reach other servers.
+            let identity = Identity::new(self.settings.id, self.settings.members(), None);
+            let (replies, mut errors) = self.query_peers(&identity);
             let states = replies.iter().map(|(peer, reply)| (*peer, reply.state)).collect();
             if let (None, Some(peer)) = (self.known_to, met_by(self.settings.id, &states)) {
                 self.known_to = Some(peer);
                 let _ = self.events.send(Event::KnownTo(peer));
             }
             let generation = log_generation(self.settings.generation, &replies);
-            let reason = match decide(self.known_to, peers, &states, self.is_replacement) {
+            let (awaited, reason) = match decide(self.known_to, peers, &states, self.is_replacement) {
                 Verdict::DiskLost(peer) => return Err(Failure::Lost(self.settings.data.clone(), peer)),
                 Verdict::Admitted(abstain_until) => {
-                    let admission = Some(Admission { abstain_until, generation: generation? });
+                    let admission = Admission {
+                        abstain_until,
+                        generation: generation?,
+                        cluster: identity.effective_name(),
+                        peer_terms: replies
+                            .iter()
+                            .filter_map(|(peer, reply)| Some((*peer, reply.admitted?)))
+                            .collect(),
+                    };
                     // Require the same verdict twice in a row, because a member may have met a server since
                     // it replied.
-                    if previous == admission {
-                        return Ok(admission);
+                    if previous.as_ref() != Some(&admission) {
+                        previous = Some(admission);
+                        continue;
                     }
-                    previous = admission;
-                    continue;
+                    // A refused start must leave the old directory valid, so this precedes the announcement.
+                    check_state(&self.settings, &admission)?;
+                    let Err((peer, error)) = self.announce(&identity, &admission) else {
+                        return Ok(Some(admission));
+                    };
+                    errors.push((peer, error));
+                    let awaited = ServerSet::from_iter([peer]);
+                    (awaited, unreachable_reason(awaited))
                 }
-                Verdict::Undecided(reason) => reason,
+                Verdict::Undecided(awaited, reason) => (awaited, reason),
             };
             previous = None;
+            if mem::replace(&mut last_awaited, awaited) != awaited {
+                let _ = self.events.send(Event::Awaited(awaited));
+            }
             let id = self.settings.id;
-            let line = format!("not joined yet: {id} {reason}. {}", errors.join("; "));
-            if instant_now() > started + WARNING_DELAY && last_logged != line {
+            let line = format!("not joined yet: {id} {reason} {}", self.describe(&errors));
+            // A peer that cannot be reached may still be starting. An objection does not pass by itself.
+            let is_objection = |(_, error): &PeerError| error.kind() == io::ErrorKind::InvalidData;
+            let is_due = errors.iter().all(is_objection) || instant_now() > started + WARNING_DELAY;
+            if is_due && last_logged != line {
                 self.settings.journal.log(Level::Warn, id, line.trim_end());
                 last_logged = line;
             }
@@ -183,20 +256,47 @@ impl Newcomer {
         Ok(None)
     }
 
-    /// Returns the replies of the peers, and an error message for each peer without a usable reply.
-    fn query_peers(&self) -> (BTreeMap<ServerId, MembershipReply>, Vec<String>) {
+    /// Has each member that stores admission terms store that of a replacement. Returns the first that fails.
+    fn announce(&self, identity: &Identity, admission: &Admission) -> Result<(), PeerError> {
+        let Some(term) = admission.abstain_until else { return Ok(()) };
+        for &peer in admission.peer_terms.keys() {
+            if self.waiter.strong_count() == 0 {
+                return Err((peer, io::Error::other("this server has stopped")));
+            }
+            Stream::connect(&self.settings.peers[&peer], IO_TIMEOUT, self.settings.wrapper.as_ref())
+                .and_then(|stream| announce_replacement(stream, &identity.handshake(peer), term))
+                .map_err(|error| (peer, error))?;
+        }
+        Ok(())
+    }
+
+    fn describe(&self, errors: &[PeerError]) -> String {
+        let describe =
+            |(peer, error): &PeerError| format!("{peer} at {}: {error}", self.settings.peers[peer]);
+        errors.iter().map(describe).collect::<Vec<_>>().join("; ")
+    }
+
+    /// Returns the replies of the peers, and an error for each peer without a usable reply.
+    fn query_peers(&self, identity: &Identity) -> (BTreeMap<ServerId, MembershipReply>, Vec<PeerError>) {
         let (mut replies, mut errors) = (BTreeMap::new(), Vec::new());
         for (peer, address) in &self.settings.peers {
-            match self.query_peer(*peer, address) {
+            match self.query_peer(identity, *peer, address) {
                 Ok(reply) => _ = replies.insert(*peer, reply),
-                Err(reason) => errors.push(format!("{peer} at {address}: {reason}")),
+                Err(error) => errors.push((*peer, error)),
             }
         }
         (replies, errors)
     }
 
-    fn query_peer(&self, peer: ServerId, address: &str) -> io::Result<MembershipReply> {
-        let reply = MembershipReply::request(&self.identity, peer, address, self.settings.wrapper.as_ref())?;
+    fn query_peer(&self, identity: &Identity, peer: ServerId, address: &str) -> io::Result<MembershipReply> {
+        let reply = MembershipReply::request(identity, peer, address, self.settings.wrapper.as_ref())?;
+        // A replacement with the addresses of another cluster would expel a healthy server there.
+        if reply.is_connected {
+            return Err(invalid_data(format!(
+                "another {} is connected to it. Correct this address if it belongs to another cluster, or else stop that server",
+                self.settings.id
+            )));
+        }
         // Only servers with the same state may start a cluster together.
         let [ours, theirs] = [self.settings.generation, reply.generation].map(Option::unwrap_or_default);
         if matches!(reply.state, PeerState::Newcomer { .. }) && ours != theirs {
@@ -237,10 +337,10 @@ mod tests {
     fn peer_that_has_run_before_does_not_help_to_start_a_cluster() {
         for (replace, has_run) in [(true, false), (true, true)] {
             let peer = Some(PeerState::Newcomer { replace, has_run });
-            assert!(matches!(verdict(&[peer, NEW], false), Verdict::Undecided(_)), "{peer:?}");
+            assert!(matches!(verdict(&[peer, NEW], false), Verdict::Undecided(..)), "{peer:?}");
         }
         let lost = Some(PeerState::Newcomer { replace: true, has_run: true });
-        assert!(matches!(verdict(&[lost, NEW], true), Verdict::Undecided(_)));
+        assert!(matches!(verdict(&[lost, NEW], true), Verdict::Undecided(..)));
     }
 
     #[test]
@@ -250,7 +350,7 @@ mod tests {
         for replies in [&[behind][..], &[intact, behind], &[intact, intact, behind, behind]] {
             let verdict = verdict(replies, true);
             assert!(
-                matches!(&verdict, Verdict::Undecided(why) if why.contains("cannot replace")),
+                matches!(&verdict, Verdict::Undecided(_, why) if why.contains("cannot replace")),
                 "{verdict:?}"
             );
         }
@@ -260,7 +360,8 @@ mod tests {
     #[test]
     fn log_generation_comes_from_members_or_else_from_the_state() {
         let generation = |own, state: Option<PeerState>, generation| {
-            let reply = MembershipReply { state: state.unwrap(), generation };
+            let reply =
+                MembershipReply { state: state.unwrap(), generation, admitted: None, is_connected: false };
             let replies = [(id(2), reply)].into();
             log_generation(own, &replies).ok()
         };
@@ -279,7 +380,7 @@ mod tests {
             }
         }
         for undecided in [&[member(4, &[3]), None][..], &[None, None]] {
-            assert!(matches!(verdict(undecided, false), Verdict::Undecided(_)), "{undecided:?}");
+            assert!(matches!(verdict(undecided, false), Verdict::Undecided(..)), "{undecided:?}");
         }
     }
 
@@ -287,12 +388,14 @@ mod tests {
     fn new_cluster_needs_all_members_and_no_replacement() {
         for all in [&[NEW, NEW][..], &[NEW], &[]] {
             assert_eq!(verdict(all, false), Verdict::Admitted(None), "{all:?}");
-            assert!(matches!(verdict(all, true), Verdict::Undecided(why) if why.contains("cannot replace")));
+            assert!(
+                matches!(verdict(all, true), Verdict::Undecided(_, why) if why.contains("cannot replace"))
+            );
         }
         for majority in [&[NEW, None][..], &[member(4, &[]), None], &[NEW, None, member(4, &[]), NEW]] {
             let verdict = verdict(majority, false);
             assert!(
-                matches!(&verdict, Verdict::Undecided(why) if why.contains("waiting for S3,")),
+                matches!(&verdict, Verdict::Undecided(_, why) if why.contains("waiting for S3,")),
                 "{verdict:?}"
             );
         }
@@ -309,7 +412,7 @@ mod tests {
     #[test]
     fn undecided_while_a_peer_has_lost_its_disk() {
         let replies = [NEW, member(4, &[2]), member(3, &[]), member(3, &[])];
-        assert!(matches!(verdict(&replies, false), Verdict::Undecided(_)));
+        assert!(matches!(verdict(&replies, false), Verdict::Undecided(..)));
         assert_eq!(verdict(&replies, true), Verdict::Admitted(Some(Term(5))));
     }
 
@@ -318,7 +421,7 @@ mod tests {
         assert_eq!(verdict(&[member(4, &[1]), member(9, &[1, 2])], true), Verdict::Admitted(Some(Term(10))));
         assert_eq!(verdict(&[member(4, &[1])], true), Verdict::Admitted(Some(Term(5))), "a cluster of two");
         for undecided in [[member(4, &[1]), None], [member(4, &[1]), NEW]] {
-            assert!(matches!(verdict(&undecided, true), Verdict::Undecided(_)), "{undecided:?}");
+            assert!(matches!(verdict(&undecided, true), Verdict::Undecided(..)), "{undecided:?}");
         }
     }
 }

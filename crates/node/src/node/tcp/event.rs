@@ -5,7 +5,7 @@ use super::member_file::Admission;
 use super::reply::Reply;
 use crate::node::Packet;
 use crate::store::StorageError;
-use raftglass_raft::{Durable, ServerId, Term};
+use raftglass_raft::{Durable, ServerId, ServerSet, Term};
 use std::sync::mpsc::{SyncSender, sync_channel};
 
 /// An input to the event loop, other than a timer.
@@ -25,6 +25,10 @@ pub(super) enum Event {
     Admission(Result<Admission, Failure>),
     /// This peer has worked with this server, whose data directory was empty.
     KnownTo(ServerId),
+    /// This server, whose data directory was empty, cannot join yet because of these peers.
+    Awaited(ServerSet),
+    /// This peer has admitted a later directory of this server.
+    Replaced(ServerId),
     /// A write has completed, resulting in this durable state.
     Durable(Durable),
     /// A write has failed.

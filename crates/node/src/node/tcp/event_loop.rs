@@ -15,12 +15,14 @@ use super::server_log::Level;
 use super::service::TextService;
 use super::service_adapter::Applied;
 use super::settings::Settings;
+use crate::handle::Wait;
 use crate::handle::driver::TicketReply;
 use crate::handle::shared::Shutdown;
 use crate::node;
+use crate::runtime::open_directory::OpenDirectory;
 use crate::runtime::panics::catch_panic;
 use crate::runtime::time::now;
-use crate::runtime::{MAX_EVENTS_PER_TURN, READ_TIME_BUDGET};
+use crate::runtime::{MAX_EVENTS_PER_TURN, READ_TIME_BUDGET, divergence_file};
 use crate::store::member_format;
 use raftglass_raft::{Role, ServerId, ServerSet, Term};
 use std::collections::{BTreeMap, VecDeque};
@@ -35,6 +37,7 @@ pub(super) struct EventLoop<S: TextService> {
     node: TcpNode<S>,
     _listener: ListenerHandle,
     settings: Settings,
+    directory: OpenDirectory,
     identity: Arc<Identity>,
     member: Arc<Member>,
     /// Time of the last contact with each peer.
@@ -72,6 +75,7 @@ impl<S: TextService> EventLoop<S> {
             (VecDeque::new(), Term::ZERO, ServerSet::EMPTY);
         EventLoop {
             last_contact,
+            directory: OpenDirectory::new(&settings.data),
             applied_check: AppliedCheck::new(&settings),
             last_durable_term: node.raft().log().last().term,
             events,
@@ -93,8 +97,14 @@ impl<S: TextService> EventLoop<S> {
     /// Runs until the server fails or is stopped, and returns the reason.
     pub(super) fn run(mut self, handles: &mut impl Handles<S>) -> Failure {
         loop {
-            if let Err(failure) = self.turn(handles).and_then(|()| self.wait_for_events(handles.max_sleep()))
+            if let Err(mut failure) =
+                self.turn(handles).and_then(|()| self.wait_for_events(handles.max_sleep()))
             {
+                // The record comes first, because the program may exit as soon as it learns of the stop.
+                if let Some(divergence) = self.node.divergence() {
+                    let reason = divergence_file::record(&self.directory, divergence);
+                    failure = Failure::Diverged(self.settings.data.clone(), reason);
+                }
                 handles.close(&failure);
                 return failure;
             }
@@ -195,6 +205,7 @@ impl<S: TextService> EventLoop<S> {
                 replies.push((ticket, None));
             }
         }
+        handles.set_membership(self.membership());
         handles.complete(&self.node, replies, turn_time);
         match handles.poll() {
             Some(Shutdown::Immediate) => return Err(Failure::Stopped),
@@ -211,6 +222,11 @@ impl<S: TextService> EventLoop<S> {
             handles.submit(&mut self.node);
         }
         Ok(())
+    }
+
+    /// Returns the wait of a replaced server that has not caught up.
+    fn membership(&self) -> Option<Wait> {
+        self.member.state().abstain_until.map(|_| Wait::CatchUp)
     }
 
     /// Fails if a confirmed read shows that [`Settings::applied`] is beyond the end of the log. Until a read
@@ -290,7 +306,8 @@ impl<S: TextService> EventLoop<S> {
             Event::Read(client) => self.node.read(Requester::Client(client)),
             Event::Status(client) => client.send_reply(Reply::Done(self.status())),
             Event::TermRequest(newcomer) => _ = newcomer.try_send(Some(self.node.raft().term())),
-            Event::Admission(_) | Event::KnownTo(_) | Event::Wake => {}
+            Event::Admission(_) | Event::KnownTo(_) | Event::Awaited(_) | Event::Wake => {}
+            Event::Replaced(peer) => return Err(Failure::Replaced(self.settings.data.clone(), peer)),
             Event::Durable(durable) => {
                 self.last_durable_term = durable.log().last().term;
                 self.node.written(durable);
@@ -380,7 +397,8 @@ impl<S: TextService> EventLoop<S> {
     }
 
     /// Returns the status line: ID, role, term and last applied index, such as `S1 leader term 4 applied 17`,
-    /// followed by the service's status, the backlog if there is one, and the memory needed to load the log.
+    /// followed by the service's status, the backlog if there is one, the memory needed to load the log, and
+    /// `ready` or what the server waits for.
     fn status(&self) -> String {
         let raft = self.node.raft();
         let role = match raft.role() {
@@ -396,11 +414,14 @@ impl<S: TextService> EventLoop<S> {
             0 => String::new(),
             entries => format!("backlog {entries}"),
         };
+        let wait = self.membership().or(Wait::for_backlog(self.node.backlog()));
+        let readiness = wait.map_or_else(|| "ready".into(), |wait| wait.to_string());
         let words = [
             &format!("{id} {role} term {term} applied {applied}"),
             &*service,
             &backlog,
             &format!("log {log}"),
+            &readiness,
         ];
         words.into_iter().filter(|words| !words.is_empty()).collect::<Vec<_>>().join(" ")
     }

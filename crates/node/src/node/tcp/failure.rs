@@ -1,5 +1,6 @@
 //! The error that stops a server or prevents it from starting.
 
+use crate::runtime::divergence_file;
 use crate::store::{Corruption, FoundContent, OpenError, StorageError};
 use raftglass_raft::{Index, ServerId};
 use std::fmt;
@@ -60,6 +61,11 @@ pub enum Failure {
     /// The setting [`applied`](super::Settings::applied) is given without a
     /// [`generation`](super::Settings::generation), so the server could not recognize the database of another log.
     NoGeneration,
+    /// This data directory was [replaced](super::Settings::create_replacement) by another, as the given peer knows.
+    Replaced(PathBuf, ServerId),
+    /// The log in this data directory has a committed entry that the cluster has lost, so the server has
+    /// [diverged](crate::node::Divergence), in this run or an earlier one. The string gives the details.
+    Diverged(PathBuf, String),
 }
 
 /// Advice for an operator whose data directory was rejected. The caller appends the last step.
@@ -86,15 +92,26 @@ impl fmt::Display for Failure {
             Failure::AlreadyJoined(data) => write!(
                 f,
                 "cannot create {}: its server has already joined a cluster. Start the server without this step. If a part of \
-                 its data is permanently lost, empty the directory, and run `create_replacement`",
+                 its data is permanently lost, empty the directory, and run `create_replacement`. To start a new cluster without \
+                 its data, for example with other members, move the directory away, and run `create_directory`",
                 data.display()
             ),
             Failure::Lost(data, peer) => write!(
                 f,
                 "cannot start: {} contains no Raft state, but {peer} already knows this server. Is it mounted, and is the path right? \
-                 If the data is permanently lost, run `create_replacement`, and start the server while all others are running",
+                 If the data is permanently lost, run `create_replacement`, and start the server while all others are running. If \
+                 this server has never run, it has reached {peer} of another cluster: correct that address or stop that cluster, \
+                 empty the directory, and run `create_directory`",
                 data.display()
             ),
+            Failure::Replaced(data, peer) => write!(
+                f,
+                "stopped: {peer} reports that the directory {} was replaced, so it may lack acknowledged commands. Is an old disk \
+                 mounted? Start the server with the directory that replaced it. If that is lost too, move this one away, and run \
+                 `create_replacement`",
+                data.display()
+            ),
+            Failure::Diverged(data, reason) => f.write_str(&divergence_file::message(data, reason)),
             Failure::NoLog(data, applied) => write!(
                 f,
                 "cannot start: {} contains no log, but the service has applied entries up to index {applied}. Is it mounted, and is the path \

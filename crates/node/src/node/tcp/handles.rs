@@ -5,6 +5,7 @@ use super::failure::Failure;
 use super::service::TextService;
 use super::service_adapter::{Applied, ServiceAdapter};
 use super::transport::TcpTransport;
+use crate::handle::Wait;
 use crate::handle::driver::{Driver, Ticket, TicketReply};
 use crate::handle::shared::Shutdown;
 use crate::node::{Node, Outcome, Replicated, Reply, StateMachine};
@@ -31,6 +32,7 @@ impl From<Ticket> for Requester {
 pub(super) trait Handles<S: TextService> {
     fn poll(&mut self) -> Option<Shutdown>;
     fn max_sleep(&self) -> Duration;
+    fn set_membership(&mut self, wait: Option<Wait>);
     fn complete(&mut self, node: &TcpNode<S>, replies: Vec<TicketReply<S::Answer>>, turn_time: Duration);
     fn submit(&mut self, node: &mut TcpNode<S>);
     fn advance_stop(&mut self, is_leader: bool) -> Option<Duration>;
@@ -49,6 +51,8 @@ impl<S: TextService> Handles<S> for NoHandles {
     fn max_sleep(&self) -> Duration {
         MAX_SLEEP
     }
+
+    fn set_membership(&mut self, _: Option<Wait>) {}
 
     fn complete(&mut self, _: &TcpNode<S>, _: Vec<TicketReply<S::Answer>>, _: Duration) {}
 
@@ -72,6 +76,10 @@ impl<M: StateMachine<Answer: Display>> Handles<Replicated<M>> for Driver<M> {
 
     fn max_sleep(&self) -> Duration {
         Driver::max_sleep(self)
+    }
+
+    fn set_membership(&mut self, wait: Option<Wait>) {
+        Driver::set_membership(self, wait);
     }
 
     fn complete(

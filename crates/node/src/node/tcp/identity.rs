@@ -93,7 +93,7 @@ pub(super) struct Identity {
     members: ServerSet,
     /// The committed cluster name, or 0 if it is not known yet.
     name: AtomicU64,
-    /// The first cluster name received in a peer's handshake, or 0. Used until the committed name is known.
+    /// The first [adopted](Identity::adopt) cluster name, or 0. Used until the committed name is known.
     provisional_name: AtomicU64,
 }
 
@@ -118,6 +118,14 @@ impl Identity {
         self.name().or_else(provisional_name)
     }
 
+    /// Remembers the name of a peer's cluster, unless one is known. Only servers that have joined may pass names on:
+    /// otherwise one wrong address would spread another cluster's name to all servers of a new one.
+    pub(super) fn adopt(&self, name: Option<ClusterName>) {
+        if let Some(name) = name {
+            let _ = self.provisional_name.compare_exchange(0, name.0, Ordering::Relaxed, Ordering::Relaxed);
+        }
+    }
+
     /// Returns the handshake to send to the peer `to`.
     pub(super) fn handshake(&self, to: ServerId) -> Handshake {
         Handshake {
@@ -130,7 +138,7 @@ impl Identity {
     }
 
     /// Checks that a handshake is addressed to this server and comes from a peer with the same protocol
-    /// version, members and cluster. Remembers the first cluster name received.
+    /// version, members and cluster.
     ///
     /// # Errors
     /// Returns a description of the mismatch, for both servers to log.
@@ -147,9 +155,6 @@ impl Identity {
         if handshake.to != self.id || handshake.members != self.members || !same_name || !is_peer {
             return Err(format!("{handshake} has reached {}", DisplaySender(&mine)));
         }
-        if let Some(name) = handshake.cluster {
-            let _ = self.provisional_name.compare_exchange(0, name.0, Ordering::Relaxed, Ordering::Relaxed);
-        }
         Ok(())
     }
 }
@@ -161,7 +166,7 @@ pub struct Handshake {
     pub(super) from: ServerId,
     to: ServerId,
     members: ServerSet,
-    cluster: Option<ClusterName>,
+    pub(super) cluster: Option<ClusterName>,
     version: u32,
 }
 
@@ -293,9 +298,10 @@ mod tests {
     }
 
     #[test]
-    fn new_server_adopts_the_first_cluster_name_received() {
+    fn new_server_keeps_the_first_cluster_name_that_it_adopts() {
         let new = identity(2, 3, 0);
-        assert_eq!(new.check(&identity(1, 3, 7).handshake(id(2))), Ok(()));
+        assert_eq!(new.check(&identity(3, 3, 8).handshake(id(2))), Ok(()));
+        [None, Some(7), Some(8)].into_iter().for_each(|name| new.adopt(name.map(ClusterName)));
         assert!(new.check(&identity(3, 3, 8).handshake(id(2))).is_err());
         assert_eq!(new.handshake(id(1)).cluster, Some(ClusterName(7)));
         assert_eq!(new.name(), None);

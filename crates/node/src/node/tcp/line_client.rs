@@ -205,7 +205,8 @@ impl LineClient {
 
     /// Returns the status line of the server that the client would try next: its ID, role, term and last
     /// applied index, such as `S1 leader term 4 applied 17`, and further details. These include `backlog N` while
-    /// the server must still apply N entries before it can answer.
+    /// the server must still apply N entries before it can answer. The line ends with `ready` if the server
+    /// [is ready](crate::handle::Status::is_ready), and otherwise with `waiting` and the reason.
     ///
     /// # Errors
     /// Returns an error if the connection fails, or if no status arrives within one second.

@@ -1,6 +1,8 @@
 //! Accepts connections from peers and clients, with limits and timeouts. A connection that violates the
 //! protocol is closed.
 
+use super::admission_terms::AdmissionTerms;
+use super::announcement::{Announcement, REPLACEMENT_PREFIX, parse_replacement};
 use super::event::{Event, PendingRequest};
 use super::frames::{
     CLIENT_HANDSHAKE, CLUSTER_REQUEST, MAX_LINE_BYTES, STATUS_REQUEST, invalid_data, read_frame, read_line,
@@ -13,12 +15,14 @@ use super::reply::Reply;
 use super::server_log::{self, Journal, Level};
 use super::service::{ClientRequest, TextService};
 use super::wrapped_stream::{Stream, Wrapper};
+use crate::node::Packet;
 use crate::runtime::panics::catch_panic;
 use crate::store::{StorageError, storage_error};
-use raftglass_raft::ServerId;
+use raftglass_raft::{ServerId, Term};
 use std::collections::BTreeMap;
 use std::io::{self, BufRead as _, BufReader, ErrorKind};
 use std::marker::PhantomData;
+use std::mem;
 use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener, TcpStream};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
@@ -46,11 +50,14 @@ const REPLY_TIMEOUT: Duration = Duration::from_secs(40);
 pub(super) struct Acceptor<S> {
     pub(super) identity: Arc<Identity>,
     pub(super) member: Arc<Member>,
+    pub(super) admission_terms: Arc<AdmissionTerms>,
     /// The setting [`generation`](super::Settings::generation).
     pub(super) generation: Option<u64>,
     pub(super) events: SyncSender<Event>,
     /// Time of the last contact with each peer.
     pub(super) last_contact: BTreeMap<ServerId, Arc<LastContact>>,
+    /// Current number of connections from each peer.
+    pub(super) peer_connections: BTreeMap<ServerId, AtomicUsize>,
     /// Current number of client connections.
     pub(super) clients: AtomicUsize,
     /// Maximum number of client connections.
@@ -83,7 +90,7 @@ impl<S: TextService + 'static> Acceptor<S> {
         Ok(ListenerHandle { address, shutdown, thread: Some(thread) })
     }
 
-    /// Logs a warning, unless the same line was logged since the last successful peer handshake.
+    /// Logs a warning, unless the same line was logged since a peer was last accepted.
     fn warn_once(&self, line: &str) {
         if self.recent_errors.is_new(line) {
             self.journal.log(Level::Warn, self.identity.id, line);
@@ -118,10 +125,13 @@ impl<S: TextService + 'static> Acceptor<S> {
         if let Some(newcomer) = handshake.strip_prefix(NEWCOMER_PREFIX) {
             return self.serve_newcomer(newcomer, stream.get_mut());
         }
+        if let Some((term, peer)) = handshake.strip_prefix(REPLACEMENT_PREFIX).and_then(parse_replacement) {
+            return self.serve_replacement(term, peer, stream.get_mut());
+        }
         if handshake != CLIENT_HANDSHAKE {
             return Err(invalid_data("invalid handshake"));
         }
-        let (_slot, others) = ClientSlot::acquire(&self.clients);
+        let (_slot, others) = ConnectionSlot::acquire(&self.clients);
         if others < self.max_clients {
             return self.serve_client(stream);
         }
@@ -155,19 +165,59 @@ impl<S: TextService + 'static> Acceptor<S> {
         self.send_event(Event::TermRequest(term_sender))?;
         let term = term.recv_timeout(READ_TIMEOUT).map_err(|_| ErrorKind::TimedOut)?;
         let file = self.member.state().clone();
+        let is_connected = self.peer_connections[&handshake.from].load(Ordering::Relaxed) > 0;
         let reply = match term {
             Some(term) => {
+                // An earlier replacement may have announced itself, and never have sent a packet.
+                let (earlier, mut met) = (self.admission_terms.of(handshake.from), self.member.met());
+                if earlier > Term::ZERO {
+                    met.insert(handshake.from);
+                }
                 let is_catching_up = file.abstain_until.is_some();
-                let state = PeerState::Member { term, met: self.member.met(), is_catching_up };
-                MembershipReply { state, generation: file.generation }
+                let state = PeerState::Member { term: term.max(earlier), met, is_catching_up };
+                let admitted = Some(self.admission_terms.of(self.identity.id));
+                MembershipReply { state, generation: file.generation, admitted, is_connected }
             }
             None => {
                 let state =
                     PeerState::Newcomer { replace: file.is_replacement, has_run: file.known_to.is_some() };
-                MembershipReply { state, generation: self.generation }
+                MembershipReply { state, generation: self.generation, admitted: None, is_connected }
             }
         };
         stream.write_line(reply.format(&self.identity.handshake(handshake.from)))
+    }
+
+    /// Stores the term in which a peer is about to join as a replacement, and confirms that.
+    fn serve_replacement(&self, term: Term, handshake: &str, stream: &mut Stream) -> io::Result<()> {
+        let handshake = self.check_handshake(handshake, stream)?;
+        if self.member.state().is_new {
+            return stream.write_line(format_args!("{} has not joined the cluster", self.identity.id));
+        }
+        self.accept_admission_term(handshake.from, term, stream)?;
+        stream.write_line(WELCOME)
+    }
+
+    /// Durably records the admission term of `peer`. Fails if its directory has been replaced by a later one.
+    fn accept_admission_term(&self, peer: ServerId, term: Term, stream: &mut Stream) -> io::Result<()> {
+        let highest = self.admission_terms.raise(peer, term);
+        let highest = highest.map_err(|error| self.report_unrecorded(peer, &error, stream))?;
+        if term < highest {
+            return Err(invalid_data(format!(
+                "{peer} runs on a directory that has been replaced. Stop it, and start it with the directory that replaced it"
+            )));
+        }
+        Ok(())
+    }
+
+    /// Fails if the directory at either end of a connection from `peer` has been replaced. If it is this server's, also
+    /// stops the server.
+    fn check_announcement(&self, peer: ServerId, terms: Announcement, stream: &mut Stream) -> io::Result<()> {
+        self.accept_admission_term(peer, terms.sender, stream)?;
+        if self.admission_terms.of(self.identity.id) < terms.receiver {
+            self.send_event(Event::Replaced(peer))?;
+            return Err(ErrorKind::ConnectionAborted.into());
+        }
+        Ok(())
     }
 
     /// Completes a peer's handshake and forwards its packets to the event loop.
@@ -179,25 +229,43 @@ impl<S: TextService + 'static> Acceptor<S> {
         if let Err(error) = self.member.record_met(peer) {
             return Err(self.report_unrecorded(peer, &error, stream.get_mut()));
         }
+        let (_slot, _) = ConnectionSlot::acquire(&self.peer_connections[&peer]);
         stream.get_mut().write_line(WELCOME)?;
-        self.recent_errors.clear();
         last_contact.record_handshake();
+        let (mut announcement, mut is_first_frame) = (None, true);
         loop {
-            let frame = read_frame(&mut stream)?;
-            last_contact.record_frame();
-            // This server may have learned its cluster's name since the handshake.
-            self.identity.check(&handshake).map_err(invalid_data)?;
-            let Some(packet) = frame else { continue };
-            let (from, to) = (packet.from(), packet.to());
-            if from != peer || to != self.identity.id {
-                return Err(invalid_data(format!("{peer} sent a message from {from} to {to}")));
+            let mut frame = self.read_packet(peer, &mut stream)?;
+            if let Some(terms) = frame.as_ref().and_then(Announcement::from_packet) {
+                (announcement, frame) = (Some(terms), None);
             }
-            // A new server ignores all packets until its peers have admitted it.
+            last_contact.record_frame();
+            // A new server ignores all frames until its peers have admitted it.
             if self.member.state().is_new {
                 continue;
             }
-            self.send_event(Event::Packet(packet))?;
+            // Since the last frame, this server may have learned its cluster's name, or of a replacement of the peer.
+            self.identity.adopt(handshake.cluster);
+            self.identity.check(&handshake).map_err(invalid_data)?;
+            if let Some(terms) = announcement {
+                self.check_announcement(peer, terms, stream.get_mut())?;
+            }
+            if mem::take(&mut is_first_frame) {
+                self.recent_errors.clear();
+            }
+            if let Some(packet) = frame {
+                self.send_event(Event::Packet(packet))?;
+            }
         }
+    }
+
+    /// Reads a frame, and checks that its packet, if any, is from `peer` to this server.
+    fn read_packet(&self, peer: ServerId, stream: &mut BufReader<Stream>) -> io::Result<Option<Packet>> {
+        let Some(packet) = read_frame(stream)? else { return Ok(None) };
+        let (from, to) = (packet.from(), packet.to());
+        if from != peer || to != self.identity.id {
+            return Err(invalid_data(format!("{peer} sent a message from {from} to {to}")));
+        }
+        Ok(Some(packet))
     }
 
     /// Sends `peer` the reason why it could not be recorded, and returns that reason. A full disk also stops the
@@ -312,18 +380,18 @@ impl Drop for ListenerHandle {
     }
 }
 
-/// A guard that counts one client connection until it is dropped.
-struct ClientSlot<'a>(&'a AtomicUsize);
+/// A guard that counts one connection until it is dropped.
+struct ConnectionSlot<'a>(&'a AtomicUsize);
 
-impl ClientSlot<'_> {
-    /// Increments the client count. Returns the guard and the previous count.
-    fn acquire(clients: &AtomicUsize) -> (ClientSlot<'_>, usize) {
-        let others = clients.fetch_add(1, Ordering::Relaxed);
-        (ClientSlot(clients), others)
+impl ConnectionSlot<'_> {
+    /// Increments `count`. Returns the guard and the previous count.
+    fn acquire(count: &AtomicUsize) -> (ConnectionSlot<'_>, usize) {
+        let others = count.fetch_add(1, Ordering::Relaxed);
+        (ConnectionSlot(count), others)
     }
 }
 
-impl Drop for ClientSlot<'_> {
+impl Drop for ConnectionSlot<'_> {
     fn drop(&mut self) {
         self.0.fetch_sub(1, Ordering::Relaxed);
     }

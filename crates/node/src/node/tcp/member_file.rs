@@ -11,6 +11,7 @@
 //! not met S3
 //! ```
 
+use super::admission_terms::Terms;
 use super::failure::Failure;
 use super::identity::ClusterName;
 use super::reply::parse_server_id;
@@ -42,13 +43,17 @@ const KNOWN_PREFIX: &str = "known to ";
 const REFUSED_PREFIX: &str = "refused applied index ";
 
 /// The conditions under which a server with an empty data directory joins the cluster.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Admission {
     /// `None` for a new server. One that replaces a lost disk must not vote until its log has an entry of this
     /// term.
     pub(super) abstain_until: Option<Term>,
     /// The [generation](Settings::generation) with which the log began, if it is known.
     pub(super) generation: Option<u64>,
+    /// The name that the members have reported, if any.
+    pub(super) cluster: Option<ClusterName>,
+    /// The admission terms that the members have reported for themselves.
+    pub(super) peer_terms: Terms,
 }
 
 /// A server's persistent membership state: the contents of its `member` file after the first line.
@@ -259,9 +264,14 @@ impl Member {
             "" => missing("empty"),
             header if header == expected => MemberFile::parse(lines)
                 .map_err(|line| format!("found `{line}`, expected `{CLUSTER_PREFIX}` and a cluster name")),
+            header if lines.any(|line| line == NEW_LINE) => Err(format!(
+                "found `{header}`, expected `{expected}`. If the path, the ID and the peers are right, repeat `create_directory` or \
+                 `create_replacement` with them"
+            )),
             header => Err(format!(
                 "found `{header}`, expected `{expected}`. Each server needs its own directory and an unchanged member list: with \
-                 another server's directory, it could vote twice. If the server has not joined yet, repeat `create_directory`"
+                 another server's directory, it could vote twice. Correct the path, the ID or the peers. If its first start had the \
+                 wrong ones, and you do not need its data, move the directory away, and run `create_directory`"
             )),
         }
     }
@@ -295,12 +305,12 @@ impl Member {
     }
 
     /// Durably records that this server may join the cluster. The term until which a replaced server abstains
-    /// is valid only in the peers' cluster, so `cluster` is then stored too.
+    /// is valid only in the peers' cluster, so that cluster's name is then stored too.
     ///
     /// # Errors
     /// Returns an error if the file cannot be written.
-    pub(super) fn admit(&self, admission: Admission, cluster: Option<ClusterName>) -> io::Result<()> {
-        let Admission { abstain_until, generation } = admission;
+    pub(super) fn admit(&self, admission: &Admission) -> io::Result<()> {
+        let Admission { abstain_until, generation, cluster, .. } = *admission;
         self.update(|state| {
             (state.is_new, state.is_replacement, state.known_to) = (false, false, None);
             (state.abstain_until, state.generation) = (abstain_until, generation);

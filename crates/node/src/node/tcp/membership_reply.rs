@@ -5,7 +5,7 @@
 //! ```text
 //! raftglass newcomer S2 to S1 of S1 S2 S3 in a new cluster
 //! term 7 met S3 | S1 to S2 of S1 S2 S3 in cluster 52b0c6a1f3d94e77
-//! catching-up generation=2
+//! catching-up generation=2 admitted=5
 //! ```
 //!
 //! The second line of the reply lists optional details, and unknown ones are ignored. It is sent even if it is
@@ -21,7 +21,7 @@ use std::io::{self, BufRead, BufReader};
 use std::time::Duration;
 
 /// Timeout for connecting to a peer, and for its reply.
-const IO_TIMEOUT: Duration = Duration::from_secs(1);
+pub(super) const IO_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Prefix of the handshake line with which a newcomer asks whether it may join.
 pub(super) const NEWCOMER_PREFIX: &str = "raftglass newcomer ";
@@ -33,7 +33,9 @@ const NEWCOMER: &str = "newcomer";
 const REPLACE: &str = "replace";
 const HAS_RUN: &str = "has-run";
 const CATCHING_UP: &str = "catching-up";
+const CONNECTED: &str = "connected";
 const GENERATION_PREFIX: &str = "generation=";
+const ADMITTED_PREFIX: &str = "admitted=";
 
 /// A peer's reply to a newcomer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -41,6 +43,10 @@ pub(super) struct MembershipReply {
     pub(super) state: PeerState,
     /// The [generation](super::Settings::generation) of a member's log, or of a newcomer's state.
     pub(super) generation: Option<u64>,
+    /// The [admission term](super::admission_terms) of a member. A peer of 0.10.0 reports none.
+    pub(super) admitted: Option<Term>,
+    /// Whether the peer has an open connection from another server with the newcomer's ID.
+    pub(super) is_connected: bool,
 }
 
 /// The membership of the server that replies to a newcomer.
@@ -55,6 +61,7 @@ pub(super) enum PeerState {
     },
     /// The server has joined the cluster.
     Member {
+        /// Its current term, or the newcomer's last admission term if that is later.
         term: Term,
         /// The peers from which it has ever accepted a connection, and thus possibly votes or entries.
         met: ServerSet,
@@ -64,7 +71,7 @@ pub(super) enum PeerState {
 }
 
 impl MembershipReply {
-    /// Asks `peer`, which listens at `address`, for its state.
+    /// Asks `peer`, which listens at `address`, for its state. `identity` adopts the cluster's name from a member.
     ///
     /// # Errors
     /// Returns any I/O error, or an error if the reply is invalid or from another server or cluster.
@@ -78,12 +85,15 @@ impl MembershipReply {
         stream.write_line(format_args!("{NEWCOMER_PREFIX}{}", identity.handshake(peer).text()))?;
         let (reply, handshake) = MembershipReply::read(&mut BufReader::new(stream))?;
         identity.check(&handshake).map_err(invalid_data)?;
+        if matches!(reply.state, PeerState::Member { .. }) {
+            identity.adopt(handshake.cluster);
+        }
         Ok(reply)
     }
 
     /// Formats both lines of the reply, without the last newline. `handshake` identifies the replying server.
     pub(super) fn format(self, handshake: &Handshake) -> String {
-        let (state, flags) = match self.state {
+        let (state, mut flags) = match self.state {
             PeerState::Newcomer { replace, has_run } => {
                 (NEWCOMER.to_owned(), vec![(REPLACE, replace), (HAS_RUN, has_run)])
             }
@@ -91,9 +101,11 @@ impl MembershipReply {
                 (format!("term {term} met {}", format_servers(met)), vec![(CATCHING_UP, is_catching_up)])
             }
         };
+        flags.push((CONNECTED, self.is_connected));
         let flags = flags.into_iter().filter(|(_, is_set)| *is_set).map(|(flag, _)| flag.to_owned());
         let generation = self.generation.map(|generation| format!("{GENERATION_PREFIX}{generation}"));
-        let details: Vec<String> = flags.chain(generation).collect();
+        let admitted = self.admitted.map(|term| format!("{ADMITTED_PREFIX}{term}"));
+        let details: Vec<String> = flags.chain(generation).chain(admitted).collect();
         format!("{state}{SEPARATOR}{}\n{}", handshake.text(), details.join(" "))
     }
 
@@ -124,7 +136,9 @@ impl MembershipReply {
             PeerState::Member { term, met, is_catching_up: has(CATCHING_UP) }
         };
         let generation = value(GENERATION_PREFIX).map(str::parse).transpose().ok()?;
-        Some((MembershipReply { state, generation }, Handshake::parse(handshake)?))
+        let admitted = value(ADMITTED_PREFIX).map(str::parse).transpose().ok()?.map(Term);
+        let reply = MembershipReply { state, generation, admitted, is_connected: has(CONNECTED) };
+        Some((reply, Handshake::parse(handshake)?))
     }
 }
 
@@ -148,7 +162,8 @@ mod tests {
                 PeerState::Member { term: Term(0), met: ServerSet::EMPTY, is_catching_up: flag },
                 PeerState::Member { term: Term(7), met: ServerSet::up_to(63), is_catching_up: flag },
             ] {
-                let reply = MembershipReply { state, generation };
+                let reply =
+                    MembershipReply { state, generation, admitted: generation.map(Term), is_connected: flag };
                 assert_eq!(read(&format!("{}\n", reply.format(&handshake))), reply);
             }
         }
@@ -162,7 +177,7 @@ mod tests {
         for (text, state) in [("term 7 met S1 S2", member), ("newcomer", newcomer)] {
             let line = format!("{text} | {HANDSHAKE}\n");
             assert!(MembershipReply::read(&mut line.as_bytes()).is_err());
-            let reply = MembershipReply { state, generation: None };
+            let reply = MembershipReply { state, generation: None, admitted: None, is_connected: false };
             assert_eq!(reply.format(&handshake), line, "an empty second line follows");
             assert_eq!(read(&format!("{line}unknown=6\n")), reply);
         }

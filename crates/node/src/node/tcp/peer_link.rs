@@ -1,6 +1,8 @@
 //! The outgoing connection to a peer. After the handshake, data flows only to the peer. Messages that cannot
 //! be sent now are dropped, and the algorithm resends them.
 
+use super::admission_terms::AdmissionTerms;
+use super::announcement::Announcement;
 use super::frames::{append_frame, read_line};
 use super::identity::{Handshake, Identity, MAX_HANDSHAKE_BYTES, WELCOME};
 use super::server_log::{Journal, Level};
@@ -42,6 +44,7 @@ impl Link {
     /// Starts the thread that maintains the connection to `peer`.
     pub(super) fn start(
         identity: Arc<Identity>,
+        admission_terms: Arc<AdmissionTerms>,
         peer: ServerId,
         address: String,
         last_contact: Arc<LastContact>,
@@ -52,6 +55,7 @@ impl Link {
         let (last_error, last_sent) = (String::new(), instant_now());
         let sender = SenderThread {
             identity,
+            admission_terms,
             peer,
             address,
             receiver,
@@ -118,6 +122,7 @@ struct Connection {
 
 struct SenderThread {
     identity: Arc<Identity>,
+    admission_terms: Arc<AdmissionTerms>,
     peer: ServerId,
     address: String,
     receiver: Receiver<Packet>,
@@ -183,6 +188,7 @@ impl SenderThread {
         let reason = match answer.as_deref() {
             Some(WELCOME) => {
                 self.last_error.clear();
+                stream.write_all(&self.announcement())?;
                 return Ok(Connection { stream, handshake, since: instant_now() });
             }
             Some(reason) => reason.to_owned(),
@@ -198,6 +204,15 @@ impl SenderThread {
             self.last_error = reason;
         }
         Err(ErrorKind::ConnectionRefused.into())
+    }
+
+    /// Returns the first frame of a connection.
+    fn announcement(&self) -> Vec<u8> {
+        let [sender, receiver] = [self.identity.id, self.peer].map(|server| self.admission_terms.of(server));
+        let packet = Announcement { sender, receiver }.to_packet(self.identity.id, self.peer);
+        let mut bytes = Vec::new();
+        append_frame(Some(&packet), &mut bytes);
+        bytes
     }
 
     /// Logs a connection failure once the peer has been unreachable for `PEER_TIMEOUT`. A shorter outage is
@@ -233,7 +248,8 @@ mod tests {
         let address = listener.local_addr().unwrap().to_string();
         let identity = Arc::new(Identity::new(me, ServerSet::up_to(2), None));
         let journal = Journal::new(|_| {});
-        let link = Link::start(identity, peer, address, Arc::default(), journal, None).unwrap();
+        let terms = Arc::new(AdmissionTerms::empty("never written".as_ref()));
+        let link = Link::start(identity, terms, peer, address, Arc::default(), journal, None).unwrap();
         for term in 1..=3 {
             let body = Body::PreVote { last_log: EntryId::default() };
             let packet = Packet::Raft(Message { from: me, to: peer, term: Term(term), body });
@@ -243,6 +259,7 @@ mod tests {
             let mut reader = BufReader::new(stream.try_clone().unwrap());
             read_line(&mut reader, MAX_HANDSHAKE_BYTES).unwrap();
             writeln!(stream, "{WELCOME}").unwrap();
+            assert!(read_frame(&mut reader).unwrap().as_ref().and_then(Announcement::from_packet).is_some());
             assert_eq!(read_frame(&mut reader).unwrap(), Some(packet));
         }
     }

@@ -1,5 +1,6 @@
 //! Server startup: recovers the data directory, binds the address and spawns the threads.
 
+use super::admission_terms::{self, AdmissionTerms};
 use super::data_directory::recover;
 use super::empty_server_join::Newcomer;
 use super::event::Event;
@@ -20,13 +21,13 @@ use super::stopper::Stopper;
 use super::transport::{MAX_COMMAND_BYTES, TcpTransport};
 use crate::handle::release::await_release;
 use crate::handle::shared::Shared;
-use crate::handle::{Config, Handle, Status};
+use crate::handle::{Config, Handle, Status, Wait};
 use crate::node::{Node, Replicated, StateMachine, takeover};
 use crate::runtime::disk_thread::DiskThread;
 use crate::runtime::host::{Host, HostDisk};
 use crate::runtime::time::now;
 use crate::store::LogFile;
-use raftglass_raft::{Durable, Index, Log, Options, ServerId, Write};
+use raftglass_raft::{Durable, Log, Options, ServerId, Term, Write};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::io;
@@ -76,6 +77,7 @@ pub struct Server<S: TextService> {
     file: LogFile,
     durable: Durable,
     member: Arc<Member>,
+    admission_terms: Arc<AdmissionTerms>,
     identity: Arc<Identity>,
     /// Time of the last contact with each peer.
     last_contact: BTreeMap<ServerId, Arc<LastContact>>,
@@ -115,6 +117,7 @@ impl<S: TextService + 'static> Server<S> {
         }
         let listen_error = |error| Failure::Listen(settings.listen.clone(), error);
         let listener = TcpListener::bind(&settings.listen).map_err(listen_error)?;
+        let admission_terms = Arc::new(AdmissionTerms::open(&settings, &member.state(), durable.log())?);
         let (events, event_receiver) = sync_channel(EVENT_QUEUE_CAPACITY);
         let name = member.state().cluster;
         let (member, identity) =
@@ -124,9 +127,11 @@ impl<S: TextService + 'static> Server<S> {
         let acceptor = Acceptor {
             identity: identity.clone(),
             member: member.clone(),
+            admission_terms: admission_terms.clone(),
             generation: settings.generation,
             events: events.clone(),
             last_contact: last_contact.clone(),
+            peer_connections: settings.peers.keys().map(|peer| (*peer, AtomicUsize::new(0))).collect(),
             clients: AtomicUsize::new(0),
             max_clients: open_files::max_clients(&settings),
             journal: settings.journal.clone(),
@@ -141,6 +146,7 @@ impl<S: TextService + 'static> Server<S> {
             file,
             durable,
             member,
+            admission_terms,
             identity,
             last_contact,
             events,
@@ -180,19 +186,8 @@ impl<S: TextService + 'static> Server<S> {
     fn join_cluster(&mut self, handles: &mut impl Handles<S>) -> Result<(), Failure> {
         if self.member.state().is_new {
             let admission = self.await_admission(handles)?;
-            let (term, applied) = (admission.abstain_until, self.settings.applied);
-            // The service would skip the first `applied` entries of the new log.
-            if let Some(applied) = applied.filter(|applied| term.is_none() && *applied > Index::ZERO) {
-                return Err(Failure::NoLog(self.settings.data.clone(), applied));
-            }
-            // The log rebuilds the state only if both began with the same one.
-            if term.is_some() && applied == Some(Index::ZERO) && admission.generation.is_none() {
-                return Err(Failure::UnverifiedState);
-            }
-            self.member
-                .admit(admission, self.identity.effective_name())
-                .map_err(|error| self.member.failure(&error))?;
-            let status = if term.is_some() {
+            self.record_admission(&admission)?;
+            let status = if admission.abstain_until.is_some() {
                 "replaces the lost data"
             } else {
                 "has no Raft state; starting as a new server"
@@ -201,6 +196,9 @@ impl<S: TextService + 'static> Server<S> {
             self.settings.journal.log(Level::Info, id, format_args!("{data} {status}"));
         }
         let abstain_until = self.member.state().abstain_until;
+        if abstain_until.is_some() {
+            self.settings.journal.log(Level::Info, self.settings.id, Wait::CatchUp);
+        }
         if let Some(term) = abstain_until.filter(|term| self.durable.term() < *term) {
             let write = Write {
                 term,
@@ -212,6 +210,28 @@ impl<S: TextService + 'static> Server<S> {
             self.durable.complete(&write);
         }
         Ok(())
+    }
+
+    /// Makes this server a member. The `member` file comes last: after a crash before it, the admission is repeated.
+    fn record_admission(&self, admission: &Admission) -> Result<(), Failure> {
+        let mut terms = admission.peer_terms.clone();
+        // A replacement that no peer has met joins as a new server, but still supersedes the old directory.
+        let first = if self.member.state().is_replacement { Term(1) } else { Term::ZERO };
+        terms.insert(self.settings.id, admission.abstain_until.unwrap_or(first));
+        self.admission_terms
+            .set(terms)
+            .map_err(|error| admission_terms::write_failure(&self.settings.data, &error))?;
+        self.identity.adopt(admission.cluster);
+        self.member.admit(admission).map_err(|error| self.member.failure(&error))
+    }
+
+    /// Returns what this server waits for at its start, before it is a full member.
+    fn membership(&self) -> Option<Wait> {
+        let state = self.member.state();
+        if state.is_new {
+            return Some(Wait::Admission(self.settings.peers.keys().copied().collect()));
+        }
+        state.abstain_until.map(|_| Wait::CatchUp)
     }
 
     /// Records [`Settings::generation`], if it is set, for a log that began without one.
@@ -228,8 +248,8 @@ impl<S: TextService + 'static> Server<S> {
     fn await_admission(&self, handles: &mut impl Handles<S>) -> Result<Admission, Failure> {
         let waiter = Arc::new(());
         let MemberFile { known_to, is_replacement, .. } = *self.member.state();
+        let mut wait = Wait::Admission(self.settings.peers.keys().copied().collect());
         let newcomer = Newcomer {
-            identity: self.identity.clone(),
             settings: self.settings.clone(),
             known_to,
             is_replacement,
@@ -246,13 +266,24 @@ impl<S: TextService + 'static> Server<S> {
                     let recorded = self.member.update(|state| state.known_to = Some(peer));
                     recorded.map_err(|error| self.member.failure(&error))?;
                 }
+                Event::Awaited(peers) => {
+                    wait = Wait::Admission(peers);
+                    handles.set_membership(Some(wait));
+                }
                 Event::TermRequest(newcomer) => _ = newcomer.try_send(None),
                 Event::Status(client) => {
-                    client.send_reply(Reply::Done(format!("{} newcomer term 0 applied 0", self.settings.id)));
+                    client.send_reply(Reply::Done(format!(
+                        "{} newcomer term 0 applied 0 {wait}",
+                        self.settings.id
+                    )));
                 }
                 Event::Command(_, client) | Event::Read(client) => client.send_reply(Reply::Redirect(None)),
                 Event::Stop => return Err(Failure::Stopped),
-                Event::Packet(_) | Event::Durable(_) | Event::DiskFailed(_) | Event::Wake => {}
+                Event::Packet(_)
+                | Event::Durable(_)
+                | Event::DiskFailed(_)
+                | Event::Replaced(_)
+                | Event::Wake => {}
             }
         }
         Err(Failure::Stopped)
@@ -266,6 +297,7 @@ impl<S: TextService + 'static> Server<S> {
             mut file,
             durable,
             member,
+            admission_terms,
             identity,
             last_contact,
             events,
@@ -283,6 +315,7 @@ impl<S: TextService + 'static> Server<S> {
                 *peer,
                 Link::start(
                     identity,
+                    admission_terms.clone(),
                     *peer,
                     address.clone(),
                     last_contact,
@@ -320,7 +353,8 @@ impl<M: StateMachine<Answer: fmt::Display + Send> + Send + 'static> Server<Repli
     /// # Errors
     /// Returns [`Failure::Thread`] if the thread cannot be spawned. [`Handle::stopped`] reports later failures.
     pub fn spawn(self) -> Result<Handle<M>, Failure> {
-        let (status, events) = (Status::recovered(self.settings.id, &self.durable), self.events.clone());
+        let (mut status, events) = (Status::recovered(self.settings.id, &self.durable), self.events.clone());
+        status.waits_for = self.membership().or(status.waits_for);
         let wake = move || _ = events.try_send(Event::Wake);
         let shared = Shared::new(status, handle_config(&self.settings), now, wake);
         Handle::spawn(shared, |driver| stop_result(&self.run_with(driver))).map_err(Failure::Thread)

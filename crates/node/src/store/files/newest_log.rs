@@ -3,10 +3,10 @@
 use super::file_names::file_of_cell;
 use super::member_format::{self, ABSTAIN_PREFIX, CLUSTER_PREFIX, GENERATION_PREFIX, NEW_LINE};
 use super::read_only_directory::ReadOnlyDirectory;
-use super::{LogFile, OpenError};
+use super::{LogFile, OpenError, admitted_format};
 use crate::store::Corruption;
 use raftglass_raft::{Entry, Index, Log, Payload, Term};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::{fmt, fs};
 use xxhash_rust::xxh64::xxh64;
@@ -43,7 +43,7 @@ pub enum NewestLogError {
     /// These two directories belong to different clusters.
     DifferentClusters(PathBuf, PathBuf),
     /// Too few servers have all their data. One that has not joined, or has not caught up after a replacement, does
-    /// not count.
+    /// not count. Nor does a directory that another one knows to be replaced.
     TooFew {
         /// The number of such servers among the directories.
         found: usize,
@@ -76,8 +76,8 @@ pub fn newest_log(directories: &[impl AsRef<Path>], quorum: Quorum) -> Result<Ne
             newest = log;
         }
     }
-    let intact: BTreeSet<&str> =
-        owners.iter().filter(|owner| owner.is_intact).map(|owner| &*owner.id).collect();
+    let current = owners.iter().filter(|owner| !owners.iter().any(|other| other.knows_replacement_of(owner)));
+    let intact: BTreeSet<&str> = current.filter(|owner| owner.is_intact).map(|owner| &*owner.id).collect();
     let needed = match (quorum, owners.first()) {
         (Quorum::Majority, Some(owner)) => owner.members.split(' ').count() / 2 + 1,
         _ => 1,
@@ -98,11 +98,17 @@ struct Owner {
     /// Whether the log has all entries that the server has acknowledged.
     is_intact: bool,
     generation: Option<u64>,
+    /// The admission term of this directory, and the highest that it has seen for each peer.
+    admission_terms: BTreeMap<String, Term>,
     /// The term and a hash of each entry, because the memory may not hold all logs.
     entries: Vec<(Term, Option<u64>)>,
 }
 
 impl Owner {
+    fn knows_replacement_of(&self, other: &Owner) -> bool {
+        self.admission_terms.get(&other.id) > other.admission_terms.get(&other.id)
+    }
+
     fn check_same_history(&self, other: &Owner) -> Result<(), NewestLogError> {
         let (ours, theirs) = (self.directory.clone(), other.directory.clone());
         let has_other_generation =
@@ -152,6 +158,12 @@ fn read(directory: &Path) -> Result<(Owner, Log), NewestLogError> {
     }
     let may_lack_entries = lines.iter().any(|line| *line == NEW_LINE || line.starts_with(ABSTAIN_PREFIX));
     let value = |prefix| lines.iter().find_map(|line| line.strip_prefix(prefix));
+    let admitted = fs::read_to_string(directory.join(admitted_format::FILE_NAME)).unwrap_or_default();
+    let terms = member_format::lines(&admitted).filter_map(admitted_format::parse_line);
+    let mut admission_terms: BTreeMap<String, Term> =
+        terms.map(|(server, term)| (server.into(), term)).collect();
+    // A server assumes the same if its directory has recorded none.
+    admission_terms.entry(id.into()).or_insert(durable.log().last().term);
     let owner = Owner {
         directory: directory.into(),
         id: id.into(),
@@ -159,6 +171,7 @@ fn read(directory: &Path) -> Result<(Owner, Log), NewestLogError> {
         cluster: value(CLUSTER_PREFIX).map(String::from),
         is_intact: !may_lack_entries && !file.is_new(),
         generation: value(GENERATION_PREFIX).map(str::parse).transpose().map_err(|_| unknown_owner())?,
+        admission_terms,
         entries: durable
             .log()
             .iter_from(Index(1))
