@@ -125,8 +125,11 @@ struct Picture {
     lines: Vec<Line>,
     story: Option<Story>,
     figure: Option<Figure>,
-    svg: AttrValue,
+    /// The markup of the chart, the heads and the present. The browser parses only those that have changed.
+    layers: [AttrValue; 3],
     area: Option<DrawingArea>,
+    /// The factor by which the stage shrinks the picture.
+    scale: f64,
     /// The times at which the present is drawn, and to which it has been moved.
     drawn_at: Micros,
     moved_to: Micros,
@@ -143,13 +146,13 @@ impl Draw for Picture {
     }
 
     fn draw(&mut self, width: f64, height: f64) {
-        let Some(DrawnFigure { svg, area }) = self.figure.as_ref().map(|figure| figure.draw(width, height))
-        else {
-            return;
-        };
+        let Some(figure) = &self.figure else { return };
+        let DrawnFigure { chart, heads, present, area } = figure.draw(width, height);
         // The view box lets the picture shrink on paper, and in a stage that is too low for its rows.
         let size = format!("{} {}", area.width as i32, area.height as i32);
-        self.svg = format!("<svg viewBox=\"0 0 {size}\" aria-hidden=\"true\">{svg}</svg>").into();
+        self.layers = [chart, heads, present]
+            .map(|svg| format!("<svg viewBox=\"0 0 {size}\" aria-hidden=\"true\">{svg}</svg>").into());
+        self.scale = (height / area.height).min(1.0);
         self.area = Some(area);
         if let Some(scene) = find(SCENE) {
             set_style(&scene, "--answers", &max_answers(&self.lines).to_string());
@@ -159,9 +162,12 @@ impl Draw for Picture {
     fn view(&self) -> Html {
         let has_ended = self.figure.as_ref().is_some_and(|figure| !figure.has_future);
         let sentences = self.figure.iter().flat_map(Figure::description);
+        let [chart, heads, present] = self.layers.clone().map(Html::from_html_unchecked);
         html! {
             <div class={format!("board time-view {}", TextRoom::of(&self.lines).class())} data-ended={has_ended.then_some("")} role="group" aria-label={text::DIAGRAM}>
-                { Html::from_html_unchecked(self.svg.clone()) }
+                { chart }
+                { heads }
+                <div class="time-present">{ present }</div>
                 <ul class="unseen">{ for sentences.map(|sentence| html! { <li>{ sentence.clone() }</li> }) }</ul>
             </div>
         }
@@ -169,9 +175,9 @@ impl Draw for Picture {
 
     fn move_present(&mut self, now: Micros) {
         let Some(area) = self.area.as_ref().filter(|_| now != self.moved_to) else { return };
-        let Some(present) = find(".time-view .dg-now") else { return };
+        let Some(present) = find(".time-present") else { return };
         self.moved_to = now;
-        let shift = area.visible_x(now) - area.visible_x(self.drawn_at);
-        present.set_attribute("transform", &format!("translate({} 0)", shift as i32)).ok();
+        let shift = (area.visible_x(now) - area.visible_x(self.drawn_at)) * self.scale;
+        set_style(&present, "transform", &format!("translateX({}px)", shift as i32));
     }
 }

@@ -60,3 +60,14 @@ test("Do it performs a prompt, Inspect restores the ring, and the ring stays onc
   await press(page, "Return to this step");
   await soon(() => counts(page), [1, 0]);
 });
+
+test("while time passes, the leader's head is not drawn again, which would restart its animation", async (t) => {
+  const script = "raftglass seed=3\nelect S1\nwait 100ms\nshow diagram\n> Before.\nwait 200ms\n> After.";
+  const { page } = await openCluster(t, { query: `?speed=0.2&script=${encodeURIComponent(script)}` });
+  await shows(page, "Before.");
+  const crown = await page.locator(".dg-head .crown").elementHandle();
+  await press(page, "Next");
+  await shows(page, "After.");
+  assert.ok((await words(page)).includes("200 ms"));
+  assert.ok(await crown.evaluate((element) => element.isConnected));
+});

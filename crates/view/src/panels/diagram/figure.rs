@@ -43,11 +43,22 @@ pub struct Figure {
     description: Vec<String>,
 }
 
-/// A figure that is drawn at a size.
+/// A figure that is drawn at a size, in three layers of SVG elements that change at different rates.
 pub struct DrawnFigure {
-    /// The children of an `<svg>` element.
-    pub svg: String,
+    pub chart: String,
+    /// The servers' discs, and the brackets beside them.
+    pub heads: String,
+    /// The line of the present, with its tag.
+    pub present: String,
     pub area: DrawingArea,
+}
+
+impl DrawnFigure {
+    /// Returns all layers as the children of one `<svg>` element.
+    #[must_use]
+    pub fn svg(&self) -> String {
+        [&*self.chart, &self.heads, &self.present].concat()
+    }
 }
 
 impl Figure {
@@ -185,10 +196,9 @@ impl Figure {
         svg += &draw::content(&self.chart, &area, &visible, &options);
         svg.extend(area.folds.iter().map(|fold| self.fold(&area, *fold)));
         let head = sizes.left - sizes.label * 0.7 - radius;
-        svg += &self.brackets.draw(&area, head - radius - 4.0);
-        svg.extend(self.servers.iter().map(|view| self.head(view, (head, area.y(view.id)), radius)));
-        svg += &self.present(&area);
-        DrawnFigure { svg, area }
+        let mut heads = self.brackets.draw(&area, head - radius - 4.0);
+        heads.extend(self.servers.iter().map(|view| self.head(view, (head, area.y(view.id)), radius)));
+        DrawnFigure { chart: svg, heads, present: self.present(&area), area }
     }
 
     /// Returns the drawing area, and the radius of the servers' heads.

@@ -8,7 +8,7 @@ use crate::common::server_names::Names;
 use crate::common::shape::{Shape, one_decimal};
 use crate::common::views::LogView;
 use crate::learn::scene::Scene;
-use crate::panels::diagram::{self, DrawnFigure, Figure};
+use crate::panels::diagram::{self, Figure};
 use crate::share::storyboard::steps::{self, StepError};
 use crate::stage::board::Plan;
 use crate::stage::geometry::Ring;
@@ -203,7 +203,8 @@ pub(super) struct Drawn {
 impl Drawn {
     /// Draws the time view, with the words of a `reason` below it.
     fn diagram(figure: &Figure, size: (f64, f64), reason: Option<ReasonWords>) -> Drawn {
-        let DrawnFigure { mut svg, area } = figure.draw(size.0, size.1);
+        let drawn = figure.draw(size.0, size.1);
+        let (mut svg, area) = (drawn.svg(), drawn.area);
         let (width, mut height) = (area.width as i32, area.height as i32 + 4);
         if let Some(words) = reason {
             let inset = SIDE_MARGIN + disks::PADDING;

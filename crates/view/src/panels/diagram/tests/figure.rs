@@ -23,7 +23,7 @@ fn figure(text: &str, step: usize) -> Figure {
 
 /// Returns the texts of a figure, with those of one element joined.
 fn words(figure: &Figure, width: f64) -> Vec<String> {
-    let svg = figure.draw(width, 520.0).svg;
+    let svg = figure.draw(width, 520.0).svg();
     let texts = svg.split("<text ").skip(1).filter_map(|rest| rest.split("</text>").next());
     texts.map(|text| text.split('<').filter_map(|part| Some(part.split_once('>')?.1)).collect()).collect()
 }

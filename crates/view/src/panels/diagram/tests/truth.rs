@@ -1,7 +1,7 @@
 //! Compares the SVG of seeded random figures with the simulator's own state, which is sampled after each step. The
 //! chart, its builder and the story's records are not used.
 
-use super::super::{DrawingArea, DrawnFigure, Figure, Story};
+use super::super::{DrawingArea, Figure, Story};
 use crate::learn::scene::Scene;
 use raftglass_raft::{Kind, Role, ServerId};
 use raftglass_script::script::{Runner, Script};
@@ -341,9 +341,8 @@ fn lanes_timers_votes_and_arrows_are_those_of_the_simulator() {
             if is_running && random.below(40) > 0 || world.now() < story.window.from {
                 continue;
             }
-            let DrawnFigure { svg, area } =
-                Figure::new(&story, &world, &scene).expect("a moment").draw(1_280.0, 640.0);
-            let file = format!("<svg>{svg}</svg>");
+            let drawn = Figure::new(&story, &world, &scene).expect("a moment").draw(1_280.0, 640.0);
+            let (file, area) = (format!("<svg>{}</svg>", drawn.svg()), drawn.area);
             let document = Document::parse(&file).expect("it is XML");
             let comparison =
                 Comparison { svg: document.root(), area: &area, witness: &witness, now: world.now() };
