@@ -44,6 +44,14 @@ test("bytes are read as text is, also gzipped", () => {
   assert.deepEqual(readTrace(new Uint8Array(gzipSync(TRACE))), readTrace(TRACE));
 });
 
+test("a cut gzip file is read in part, and is not ok", () => {
+  const cut = (text) => new Uint8Array(gzipSync(text).subarray(0, -4));
+  const { tests, truncatedAt } = readTrace(cut(`${vote(1000, 1, 0, true)}\n`));
+  assert.deepEqual([tests[0].outcome, truncatedAt], ["notJudged", 1]);
+  assert.match(tests[0].notJudged, /^the gzip file is damaged or cut off/);
+  assert.equal(readTrace(cut(TRACE)).tests[0].outcome, "wrong");
+});
+
 test("what is no trace is an error of its own", () => {
   assert.equal(thrown(() => readTrace("ok")).name, "TraceError");
   assert.match(thrown(() => readTrace("000173 VOTE S1 votes for S2")).message, /the file has 1 log lines in dslogs format/);

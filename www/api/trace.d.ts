@@ -25,7 +25,7 @@ export interface Trace {
   };
   /** How many lines are something else, such as what the program prints. */
   otherLines: number;
-  /** The number of lines that were read if the file exceeds a limit, and otherwise `null`. */
+  /** The number of lines that were read if the file exceeds a limit or is a damaged gzip file, and otherwise `null`. */
   truncatedAt: number | null;
 }
 

@@ -81,7 +81,7 @@ impl Test {
 
     /// Checks the test with one reading of its times.
     async fn judge_reading(&self, pause: &mut impl Pause) -> Judgement {
-        if self.unread == Some(Unread::SeveralGroups) {
+        if matches!(self.unread, Some(Unread::SeveralGroups | Unread::SeparateServers(..))) {
             let mut judgement = self.initial_judgement();
             Check::ALL.iter().for_each(|check| judgement.coverage.skip(*check, SkipReason::NotUnderstood));
             judgement.select_first_fault(self);

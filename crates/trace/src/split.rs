@@ -4,6 +4,7 @@ mod call_counters;
 pub(crate) mod groups;
 mod restarts;
 pub(crate) mod runs;
+pub(crate) mod separate_servers;
 pub(crate) mod test_boundaries;
 pub(crate) mod test_endings;
 mod unnamed_groups;

@@ -63,7 +63,7 @@ async fn create_viewer(bytes: &[u8], name: String, progress: &Progress) -> Parse
         Err(Unreadable::NoTrace) if is_foreign(bytes) => ParsedFile::UnknownFormat,
         Err(Unreadable::NoTrace | Unreadable::NotText) => ParsedFile::NotATrace,
         Err(Unreadable::Line(_)) if resembles_script(bytes) => ParsedFile::NotATrace,
-        Err(error @ Unreadable::Line(_)) => ParsedFile::Unreadable(not_read(error)),
+        Err(error @ (Unreadable::Line(_) | Unreadable::Damaged)) => ParsedFile::Unreadable(not_read(error)),
         Err(error) => ParsedFile::Unreadable(oversized_file_error(&name, bytes, error)),
     }
 }

@@ -316,8 +316,8 @@ impl TraceView {
                 if judgement.first.is_some() && judgement.unsure > 0 {
                     <p class="hint">{ text::unsure(judgement.unsure) }</p>
                 }
-                if let Some(lines) = self.trace.truncated_at {
-                    <p class="hint">{ text::read_up_to(lines) }</p>
+                if let Some(note) = text::read_up_to(&self.trace) {
+                    <p class="hint">{ note }</p>
                 }
                 // An inconclusive verdict already gives this reason.
                 if test.has_too_many_servers && !test.is_inconclusive(judgement) {

@@ -33,6 +33,15 @@ test("a dropped trace opens at the first answer that Figure 2 would not have giv
   }
 });
 
+test("a cut gzip file keeps its wrong step, says that it is read in part, and has no test without errors", async (t) => {
+  const { page } = await openCluster(t, { query: "?paused&seed=160" });
+  await dropTrace(page, gzipSync(voteForgotten()).subarray(0, -4));
+  const trace = opened(page);
+  await trace.getByText("S1 votes for S2 in term 1. According to Figure 2, it must not").first().waitFor();
+  await trace.getByText(/^the gzip file is cut off or followed by other data, so it is read only in part/).waitFor();
+  await trace.getByRole("button", { name: /initial election.*not judged/ }).waitFor();
+});
+
 test("the events around the first wrong one can be walked through, with the servers as they were", async (t) => {
   const { page } = await openCluster(t, { query: "?paused&seed=164" });
   await dropTrace(page, voteForgotten());

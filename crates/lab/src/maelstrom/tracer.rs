@@ -46,7 +46,10 @@ impl Tracer {
         let mut tracer = Tracer::default();
         for node in (1..=nodes).filter_map(ServerId::new) {
             let time = tracer.next_timestamp(Micros::ZERO);
-            tracer.write_line(time, &format!("\"event\":\"start\",\"at\":{}", quoted(&name(node))));
+            tracer.write_line(
+                time,
+                &format!("\"event\":\"start\",\"at\":{},\"records\":[\"groups\"]", quoted(&name(node))),
+            );
         }
         let time = tracer.next_timestamp(Micros::ZERO);
         tracer.write_line(time, "\"event\":\"test\",\"name\":\"lin-kv\"");

@@ -24,10 +24,14 @@ pub(crate) fn format_trace(event_log: &EventLog, name: &str, failed: bool) -> St
         }
         match trace_event {
             // With empty disks, the checker can tell a bootstrap entry from one of an earlier run.
+            // `records` declares one cluster, even if some servers never exchange a call.
             TraceEvent::Started(server) if index < starts => {
                 writer.write_line(
                     *time,
-                    format_args!("\"event\":\"start\",\"at\":{},\"state\":[]", server.number()),
+                    format_args!(
+                        "\"event\":\"start\",\"at\":{},\"records\":[\"groups\"],\"state\":[]",
+                        server.number()
+                    ),
                 );
             }
             _ => writer.write_event(*time, trace_event),

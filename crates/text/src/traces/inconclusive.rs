@@ -2,9 +2,11 @@
 
 use super::Locator;
 use super::{finding, too_many_servers};
+use crate::common::servers::server_list;
 use crate::{Label, Sentence};
 use raftglass_trace::{
     FieldForm, Judgement, LineProblem, SkipReason, Test, Trace, UnclearField, Unread, UnreadableLine,
+    ValueForm,
 };
 
 const NOTHING_JUDGED: Label =
@@ -13,12 +15,17 @@ const PAPER_NAMES: &str = "RequestVote(term, lastLogIndex, lastLogTerm) → (ter
     AppendEntries(term, prevLogIndex, prevLogTerm, entries, leaderCommit) → (term, success)";
 const TRUNCATED: Label =
     label!("the test continues beyond the limit of the trace; its events up to there were judged");
+const DAMAGED: Label =
+    label!("the gzip file is damaged or cut off, and was read only in part. Check an intact copy");
 
 /// Explains why a test without a definite error cannot be judged correct. Returns `None` if the result is
 /// conclusive.
 pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement, locator: Locator) -> Option<String> {
     if !test.is_inconclusive(judgement) {
         return None;
+    }
+    if test.is_in_damaged_file {
+        return Some(DAMAGED.to_string());
     }
     if test.has_too_many_servers {
         return Some(too_many_servers());
@@ -69,8 +76,11 @@ pub(super) fn unreadable_line(UnreadableLine { line, problem }: UnreadableLine) 
                 line
             )
         }
-        LineProblem::Field => {
-            t!("line {line} has a missing or invalid field (see docs/reference/trace-format.md)", line)
+        LineProblem::MissingField(name, form) => {
+            t!("line {line} needs a field “{name}”: {form}", line, name, form = describe_form(form))
+        }
+        LineProblem::InvalidField(name, form) => {
+            t!("the field “{name}” in line {line} must be {form}", name, line, form = describe_form(form))
         }
         LineProblem::CutOff => {
             t!("line {line} ends before its JSON object does. Write the trace with a JSON library", line)
@@ -161,6 +171,19 @@ fn unclear_rpc(trace: &Trace, name: &str, fields: &[String], judged: usize) -> S
     sentences.join(" ")
 }
 
+fn describe_form(form: ValueForm) -> &'static str {
+    match form {
+        ValueForm::Number => t!("an integer"),
+        ValueForm::Server => t!("the number or name of a server"),
+        ValueForm::Text => t!("a string"),
+        ValueForm::Time => t!("a Unix time in microseconds, or an ISO date"),
+        ValueForm::Duration => t!("a number of microseconds"),
+        ValueForm::Message => t!("an object with the fields of the message"),
+        ValueForm::Location => t!("an object with a source location in “at”"),
+        ValueForm::Any => t!("any JSON value"),
+    }
+}
+
 fn unclear_field(field: &UnclearField) -> String {
     let form = match field.form {
         FieldForm::Number => t!("an integer"),
@@ -205,6 +228,12 @@ fn unreadable_reason(trace: &Trace, test: &Test, judgement: &Judgement, why: &Un
              current hook, or see \"group\" in docs/reference/trace-format.md"
         )
         .to_owned(),
+        Unread::SeparateServers(some, others) => trace.rename(&t!(
+            "{some} never exchange a call with {others}, so they may be separate clusters. Record each cluster in its own \
+             file, or name each line's cluster in \"group\", even if there is only one",
+            some = server_list(*some),
+            others = server_list(*others)
+        )),
         Unread::TermZero => t!(
             "a server asks for votes in term 0, so nothing can be judged. In Figure 2, currentTerm starts at 0 and is \
              incremented before each election"

@@ -4,7 +4,8 @@ use super::{NOT_JUDGED, NOT_WRONG, WRONG, nothing_wrong, result, summary, unchec
 use crate::Label;
 use crate::common::units::{grouped, truncated};
 use raftglass_trace::{
-    FailureMessage, Judgement, MAX_EXPANDED_BYTES, MAX_TRACE_BYTES, MAX_TRACE_LINES, Test, TestOutcome, Trace,
+    FailureMessage, GzipDamage, Judgement, MAX_EXPANDED_BYTES, MAX_TRACE_BYTES, MAX_TRACE_LINES, Test,
+    TestOutcome, Trace,
 };
 
 /// Length to which a failure message is shortened.
@@ -119,8 +120,25 @@ pub fn ending(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<Strin
     Some(sentences.join(" "))
 }
 
-/// Returns the note on a trace of which only the first `lines` lines were read.
-pub fn read_up_to(lines: usize) -> String {
+/// Returns the note on a trace that was read only in part, or `None` for any other.
+pub fn read_up_to(trace: &Trace) -> Option<String> {
+    let line = trace.truncated_at?;
+    Some(match trace.damage {
+        Some(GzipDamage::Incomplete) => t!(
+            "the gzip file is cut off or followed by other data, so it is read only in part, up to line {line}",
+            line
+        ),
+        Some(GzipDamage::Corrupt) => t!(
+            "the gzip file is damaged, so it is read only in part, up to line {line}. Those lines may be altered too, so \
+             confirm any error with an intact copy",
+            line
+        ),
+        None => over_limit(line),
+    })
+}
+
+/// Returns the note on a trace that exceeds a limit after this number of `lines`.
+fn over_limit(lines: usize) -> String {
     let limit = if lines >= MAX_TRACE_LINES {
         t!("the trace exceeds the limit of {lines} lines", lines = grouped(MAX_TRACE_LINES as u64))
     } else {

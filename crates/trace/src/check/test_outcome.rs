@@ -69,6 +69,7 @@ impl Test {
             || self.unreadable_line.is_some()
             || self.ambiguity.inferred_start.is_some()
             || self.truncated
+            || self.is_in_damaged_file
             || self.has_too_many_servers
             || judgement.judged == 0
             || judgement.doubt.is_some();

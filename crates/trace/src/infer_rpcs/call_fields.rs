@@ -1,6 +1,7 @@
 //! Extracts the arguments and the reply of a call as flat lists of fields.
 
 use super::index_base::number;
+use super::line_kind::is_unset;
 use super::rpc_and_field_names::{
     RpcKind, is_pre_vote_flag, is_response_rpc, kind_by_args, mentions, name_matches,
 };
@@ -16,6 +17,11 @@ pub(crate) fn args_of<'o, 'a>(call: &'o Json<'a>) -> Option<&'o Json<'a>> {
 /// Returns the reply of a call.
 pub(crate) fn reply_of<'o, 'a>(call: &'o Json<'a>) -> Option<&'o Json<'a>> {
     ["reply", "response", "resp"].iter().find_map(|name| call.get(name))
+}
+
+/// Returns the field `lost` of a call, unless its value means that nothing was lost.
+pub(crate) fn loss_of<'o, 'a>(call: &'o Json<'a>) -> Option<&'o Json<'a>> {
+    call.get("lost").filter(|lost| !is_unset(lost) && **lost != Json::Bool(false))
 }
 
 pub(crate) fn kind_of_args(args: &[Field<'_>]) -> Option<RpcKind> {

@@ -1,8 +1,11 @@
 //! Samples the calls of all RPCs, for inferring the meaning of their fields.
 
-use super::call_fields::{args_of, flattened_fields, is_pre_vote, is_response, kind_of_args, reply_of};
+use super::call_fields::{
+    args_of, flattened_fields, is_pre_vote, is_response, kind_of_args, loss_of, reply_of,
+};
 use super::fields::roles::FieldNames;
 use super::fields::samples::{Cell, RpcSamples};
+use super::line_kind::set_field;
 use super::rpc_and_field_names::{RpcKind, kind_by_name};
 use crate::file_formats::json::Json;
 use std::collections::BTreeMap;
@@ -26,9 +29,9 @@ impl Survey {
         if !args.is_empty() && !is_flagged && !is_response(rpc, &args) {
             let at = object.field("at").map_or(Cell::Missing, |at| Cell::of(&at.value, at.raw));
             let calls = self.rpcs.entry(rpc.to_owned()).or_default();
-            let has_sender = object.get("from").is_some_and(|from| *from != Json::Null);
-            calls.lacks_sender |= !has_sender && object.get("lost").is_none();
-            calls.has_sender |= has_sender && object.get("lost").is_none();
+            let has_sender = set_field(object, "from").is_some();
+            calls.lacks_sender |= !has_sender && loss_of(object).is_none();
+            calls.has_sender |= has_sender && loss_of(object).is_none();
             if named.is_none()
                 && let Some(kind) = kind_of_args(&args)
                 && !calls.kinds.contains(&kind)

@@ -1,6 +1,7 @@
 //! Finds the units that a file's timestamps may have, and their resolution.
 
 use super::clock::{Clock, parse_duration, time_of, unix_time_unit};
+use super::line_kind::set_field;
 use crate::file_formats::json::Json;
 use crate::model::Resolution;
 use std::collections::BTreeMap;
@@ -48,7 +49,7 @@ impl Timestamps {
         if object.get("event").and_then(Json::as_str) == Some("save") {
             self.last_save = Some(time);
         }
-        if object.get("rpc").is_none() {
+        if set_field(object, "rpc").is_none() {
             return;
         }
         self.repeats |= self.last_call.replace(time) == Some(time) || self.last_save == Some(time);

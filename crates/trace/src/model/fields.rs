@@ -44,6 +44,27 @@ pub struct UnclearField {
     pub form: FieldForm,
 }
 
+/// The form of a value in a trace line, outside the arguments and the reply.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ValueForm {
+    /// A non-negative integer.
+    Number,
+    /// A server's number or name.
+    Server,
+    /// A string.
+    Text,
+    /// A Unix time or a date.
+    Time,
+    /// A number of microseconds.
+    Duration,
+    /// An object with the fields of a message.
+    Message,
+    /// An object with a source location in `at`.
+    Location,
+    /// Any JSON value.
+    Any,
+}
+
 /// The form of a field's value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FieldForm {

@@ -5,7 +5,7 @@ use super::coverage::SkipReason;
 use super::event::{Call, Event, EventKind, Hang, Outcome, Step};
 use super::event_details::EventDetails;
 use super::failure::FailureMessage;
-use super::fields::{GuessedField, UnclearField};
+use super::fields::{GuessedField, UnclearField, ValueForm};
 use super::lab_report::LabReport;
 use super::server_state::{SavedState, ServerState};
 use raftglass_raft::{Message, ServerId, ServerSet};
@@ -25,8 +25,10 @@ pub struct Trace {
     /// Sorted names of the RPCs that may be either RequestVote or a pre-vote. Their calls are not judged.
     pub ambiguous: Vec<String>,
     /// Number of lines that were read, if the file exceeds [`MAX_TRACE_BYTES`](crate::MAX_TRACE_BYTES) or
-    /// [`MAX_TRACE_LINES`](crate::MAX_TRACE_LINES).
+    /// [`MAX_TRACE_LINES`](crate::MAX_TRACE_LINES), or has `damage`.
     pub truncated_at: Option<usize>,
+    /// The defect of a gzip file that could be read only in part.
+    pub damage: Option<GzipDamage>,
     /// Offset that was added to the indexes in requests so that the first entry is 1, as in the paper: 1 if the
     /// program counts from 0, and −1 if it counts from 2. It is 0 if the tests differ in their numbering.
     pub index_offset: i64,
@@ -34,6 +36,8 @@ pub struct Trace {
     pub torn: usize,
     /// The other trace lines that were skipped.
     pub skipped: Skipped,
+    /// Number of the first line that counts in [`Skipped::malformed`].
+    pub first_malformed: Option<usize>,
     /// Number of other non-empty lines, such as output of the program under test.
     pub other_lines: usize,
     /// Whether the trace records only the number of entries (etcd), so that commands are not compared.
@@ -42,11 +46,21 @@ pub struct Trace {
     pub has_too_many_servers: bool,
 }
 
+/// A defect of a gzip file.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum GzipDamage {
+    /// The compressed data is cut off, or followed by other data. The lines that were read are intact.
+    Incomplete,
+    /// The compressed data is invalid, or fails its checksum. Lines that were read may be altered too.
+    Corrupt,
+}
+
 /// Numbers of complete trace lines and of tests that were skipped, by reason. Several objects in one line count
 /// as several lines.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Skipped {
-    /// Lines that are not valid JSON, or have a missing or invalid field. They also count in [`Test::torn`].
+    /// Lines that are not valid JSON, or have a missing or invalid field. Those that are clearly meant as trace lines
+    /// also count in [`Test::torn`].
     pub malformed: usize,
     /// Lines with an unknown `event`.
     pub unknown_events: usize,
@@ -76,8 +90,10 @@ pub enum LineProblem {
     Syntax,
     /// The field `t` is not a time.
     Time,
-    /// A field is missing or invalid.
-    Field,
+    /// The line lacks this field, whose value must have this form.
+    MissingField(&'static str, ValueForm),
+    /// The value of this field does not have this form.
+    InvalidField(&'static str, ValueForm),
     /// The line is cut off. A crash can cause that, so it is an error only in a file without any event.
     CutOff,
 }
@@ -98,6 +114,8 @@ pub struct Test {
     pub unfinished: bool,
     /// Whether the test continues beyond the part of the file that was read ([`Trace::truncated_at`]).
     pub truncated: bool,
+    /// Whether the test is from a file with [`Trace::damage`], so that it cannot be judged correct.
+    pub is_in_damaged_file: bool,
     /// The events, in line order. Verdicts and faults refer to an event by its index in this list.
     pub events: Vec<Event>,
     /// The reason why the test cannot be checked against Figure 2, if any.
@@ -172,6 +190,8 @@ pub enum Unread {
     TermZero,
     /// The trace appears to have several Raft groups, but its lines do not name their group.
     SeveralGroups,
+    /// These two sets of servers never exchange a call, and the trace does not declare them one cluster.
+    SeparateServers(ServerSet, ServerSet),
 }
 
 impl Test {
@@ -205,7 +225,7 @@ impl Test {
     /// Returns whether the test passed although its servers, which ran with the hook, sent no message.
     #[must_use]
     pub fn passed_without_messages(&self) -> bool {
-        let is_intact = self.torn == 0 && self.unreadable_line.is_none();
+        let is_intact = self.torn == 0 && self.unreadable_line.is_none() && !self.is_in_damaged_file;
         self.failed == Some(false) && is_intact && self.calls().next().is_none() && self.has_starts()
     }
 

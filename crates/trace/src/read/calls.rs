@@ -5,13 +5,14 @@ use super::recent_entries::RecentEntries;
 use super::server_ids::{NameStyle, ServerIds};
 use crate::file_formats::json::{Field, Json};
 use crate::infer_rpcs::call_fields::{
-    args_of, flattened_fields, is_pre_vote, is_response, kind_of_args, may_be_pre_vote, message_term,
-    reply_of,
+    args_of, flattened_fields, is_pre_vote, is_response, kind_of_args, loss_of, may_be_pre_vote,
+    message_term, reply_of,
 };
 use crate::infer_rpcs::clock::CallTimes;
 use crate::infer_rpcs::fields::roles::{ByRole, FieldNames, Role, roles};
 use crate::infer_rpcs::fields::unclear::FieldProblems;
 use crate::infer_rpcs::index_base::{IndexBase, is_null, number};
+use crate::infer_rpcs::line_kind::set_field;
 use crate::infer_rpcs::missing_senders::MissingSenders;
 use crate::infer_rpcs::reply_indexes::ReplyIndexes;
 use crate::infer_rpcs::rpc_and_field_names::{
@@ -175,8 +176,9 @@ impl CallParser {
     /// understood becomes `Request::Other`.
     pub(crate) fn parse_call(&mut self, object: &Json<'_>, line: usize, times: CallTimes) -> Option<Call> {
         let name = object.get("rpc")?.as_str()?;
-        let to = object.get("at").or_else(|| object.get("to")).and_then(|to| self.ids.server_id(to));
-        let from = object.get("from").and_then(|from| self.ids.server_id(from));
+        let to =
+            set_field(object, "at").or_else(|| set_field(object, "to")).and_then(|to| self.ids.server_id(to));
+        let from = set_field(object, "from").and_then(|from| self.ids.server_id(from));
         let (args, reply_fields) = (flattened_fields(args_of(object)), flattened_fields(reply_of(object)));
         let (name, kind) = self.name_and_kind(name, &args, &reply_fields);
         // The index may also be inside a message that is embedded as text.
@@ -187,13 +189,13 @@ impl CallParser {
             || kind != Some(RpcKind::Append)
                 && kind != Some(RpcKind::Snapshot)
                 && args.iter().any(has_commit);
-        if let Some(at) = object.get("at") {
+        if let Some(at) = set_field(object, "at") {
             self.receiver_styles.extend(NameStyle::of(at));
         }
         let request = to.zip(kind).and_then(|(to, kind)| self.parse_request(name, kind, &args, (from, to)));
         let lacks_sender = request.as_ref().is_some_and(|parsed| parsed.lacks_sender);
         let (request, misplaced) = request.map(|parsed| (parsed.request, parsed.misplaced)).unzip();
-        let (request, outcome) = match object.get("lost").and_then(Json::as_str) {
+        let (request, outcome) = match loss_of(object).and_then(Json::as_str) {
             Some("reply") => (request, Outcome::ReplyLost),
             Some(_) => (request, Outcome::NotDelivered),
             None => {

@@ -3,6 +3,7 @@
 //! Each line is one step of a server, with its term, vote and last log index. Only the number of entries is
 //! recorded. An entry's term is inferred from the term of the leader whose log grew; its command is unknown.
 
+use super::line_fields::require;
 use super::server_ids::ServerIds;
 use super::test_output::line_attribution;
 use crate::file_formats::broken_json::{Breakage, find_breakage};
@@ -11,7 +12,7 @@ use crate::file_formats::json_scan::scan_objects;
 use crate::infer_rpcs::clock::Clock;
 use crate::model::{
     Call, Condition, Event, EventKind, LineProblem, Outcome, Reply, Request, ServerState, Skipped, Test,
-    Trace, Unread, UnreadableLine, last_entry_id,
+    Trace, Unread, UnreadableLine, ValueForm, last_entry_id,
 };
 use raftglass_raft::{Body, Entries, Entry, EntryId, Index, Log, Message, ServerId, Term};
 use std::collections::{BTreeMap, VecDeque};
@@ -61,6 +62,15 @@ struct SentRequest {
     request: Request,
 }
 
+/// The fields that the `event` of every line needs.
+const STEP_FIELDS: [(&str, ValueForm); 5] = [
+    ("name", ValueForm::Text),
+    ("nid", ValueForm::Server),
+    ("state.term", ValueForm::Number),
+    ("state.commit", ValueForm::Number),
+    ("log", ValueForm::Number),
+];
+
 /// A server's state as recorded in one line.
 struct Step {
     at: ServerId,
@@ -103,7 +113,9 @@ impl EtcdReader {
             let kind = event.get("msg").and_then(|message| message.get("type")?.as_str());
             match kind.map(|kind| kind.trim_end_matches("Resp")) {
                 None | Some("MsgVote" | "MsgHeartbeat" | "MsgApp" | "MsgSnap") => {
-                    self.add_malformed_line(line, LineProblem::Field);
+                    let in_message = LineProblem::InvalidField("msg", ValueForm::Message);
+                    let checked = STEP_FIELDS.iter().try_for_each(|(path, form)| require(event, path, *form));
+                    self.add_malformed_line(line, checked.err().unwrap_or(in_message));
                 }
                 Some(_) => self.skipped.unknown_events += 1,
             }

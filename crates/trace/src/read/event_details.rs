@@ -1,6 +1,7 @@
 //! Parses the fields `instance` and `hash`, and the `snapshot` events that give a hash its index.
 
 use crate::file_formats::json::Json;
+use crate::infer_rpcs::line_kind::records;
 use crate::model::{EventDetails, EventKind, Outcome, Snapshot, Test};
 use raftglass_raft::ServerId;
 use std::collections::{BTreeMap, BTreeSet};
@@ -78,11 +79,6 @@ impl DetailLines {
         }
         mark_replaced_instances(test);
     }
-}
-
-/// Returns whether a `start` event declares that the trace records `fact`.
-pub(crate) fn records(object: &Json<'_>, fact: &str) -> bool {
-    object.get("records").is_some_and(|all| all.items().iter().any(|item| item.as_str() == Some(fact)))
 }
 
 fn hash_of(object: &Json<'_>) -> Option<u64> {

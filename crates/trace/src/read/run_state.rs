@@ -4,7 +4,9 @@ use super::calls::TestNumbering;
 use super::failure_messages::assign_failures;
 use super::steps::StepLines;
 use crate::file_formats::json::Json;
+use crate::infer_rpcs::call_fields::loss_of;
 use crate::infer_rpcs::clock::Clock;
+use crate::infer_rpcs::line_kind::LineKind;
 use crate::model::{FailureMessage, Trace};
 use crate::split::test_boundaries::TestSplitter;
 use crate::split::test_endings::mark_missing_ends;
@@ -32,14 +34,13 @@ pub(crate) struct Run {
 }
 
 impl Run {
-    /// Records whether `object`, in line number `line`, shows that the run is still active.
-    pub(crate) fn observe(&mut self, object: &Json<'_>, line: usize) {
-        let event = object.get("event").and_then(Json::as_str);
+    /// Records whether `object`, a trace line of this `kind` in line number `line`, shows that the run is still active.
+    pub(crate) fn observe(&mut self, object: &Json<'_>, kind: LineKind<'_>, line: usize) {
         let is_of_tester =
-            matches!(event, Some("start" | "test" | "end" | "crash" | "connect" | "disconnect"));
+            matches!(kind, LineKind::Event("start" | "test" | "end" | "crash" | "connect" | "disconnect"));
         self.has_id = self.has_id || object.get("run").is_some();
-        self.has_tester = self.has_tester || is_of_tester || object.get("lost").is_some();
-        if is_of_tester || event.is_none() && !self.splitter.has_ended() {
+        self.has_tester = self.has_tester || is_of_tester || loss_of(object).is_some();
+        if is_of_tester || !matches!(kind, LineKind::Event(_)) && !self.splitter.has_ended() {
             self.last_active_line = line;
         }
     }

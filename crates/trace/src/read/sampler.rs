@@ -1,9 +1,10 @@
 //! Samples the lines of a trace for field and clock inference, and assigns each call to a test.
 
-use super::is_candidate;
+use super::line_fields::check_fields;
+use super::reader::is_candidate;
 use crate::file_formats::json::Json;
 use crate::file_formats::json_scan::scan_objects;
-use crate::infer_rpcs::clock::time_of;
+use crate::infer_rpcs::line_kind::LineKind;
 use crate::infer_rpcs::survey::Survey;
 use crate::infer_rpcs::time_units::Timestamps;
 use crate::split::runs::RunFilter;
@@ -40,15 +41,20 @@ impl Sampler {
     }
 
     fn add_object(&mut self, object: &Json<'_>, line: usize) {
-        let Some(run) = self.runs.number_of(object).filter(|_| time_of(object).is_some()) else { return };
+        let kind = LineKind::of(object);
+        if !kind.is_trace_line() {
+            return;
+        }
+        let Some(run) = self.runs.number_of(object).filter(|_| check_fields(object, kind).is_ok()) else {
+            return;
+        };
         self.times.add(object);
-        let event = object.get("event").and_then(Json::as_str);
-        let begins_test = matches!(event, Some("test" | "end")) || self.is_boundary(object, line);
+        let begins_test = matches!(kind, LineKind::Event("test" | "end")) || self.is_boundary(object, line);
         let test = self.tests.entry(run).or_insert(line);
         if begins_test {
             *test = line;
         }
-        if event.is_none() {
+        if kind == LineKind::Call {
             self.survey.add_call(object, *test);
         }
     }

@@ -1,8 +1,10 @@
 //! Splits a test with several Raft groups into one test per group.
 
+use super::separate_servers::ConnectedServers;
 use super::test_boundaries::line_count;
 use super::unnamed_groups::{begins_twice, may_hide_groups};
 use crate::file_formats::json::Json;
+use crate::infer_rpcs::line_kind::records;
 use crate::model::{EventKind, Skipped, Test, Unread};
 use std::collections::BTreeMap;
 
@@ -24,13 +26,19 @@ pub(crate) struct Groups {
     are_mixed: bool,
     /// Whether the calls of some test suggest several groups although no line names one.
     seem_mixed: bool,
+    /// Whether a line names the default group, or a `start` event declares that groups are recorded.
+    declares_default: bool,
+    /// The servers that calls connect, unless the trace declares its default group.
+    connected: Option<ConnectedServers>,
 }
 
 impl Groups {
     /// Records the group of `object`, which is in line number `line` and has `time`, in microseconds.
     pub(crate) fn add(&mut self, object: &Json<'_>, line: usize, time: u64) {
+        self.declares_default |= records(object, "groups");
         match object.field("group").map(|field| field.value.as_str().unwrap_or(field.raw)) {
-            Some(DEFAULT_GROUP | "null") => {}
+            Some(DEFAULT_GROUP) => self.declares_default = true,
+            Some("null" | "") => {}
             Some(group) => _ = self.by_line.insert((line, time), group.to_owned()),
             None if self.are_recorded => {}
             None => {
@@ -50,6 +58,7 @@ impl Groups {
     pub(crate) fn detect_unnamed(&mut self, tests: &[Test]) {
         self.seem_mixed =
             !self.are_several() && tests.iter().any(|test| may_hide_groups(test) && begins_twice(test));
+        self.connected = (!self.declares_default).then(|| ConnectedServers::of(tests));
     }
 
     /// Returns one test for each group of `test` that has a call or a hang, with the group in its name. A
@@ -63,7 +72,11 @@ impl Groups {
         let group_of = |line, time| self.by_line.get(&(line, time)).map_or(DEFAULT_GROUP, String::as_str);
         let is_default = test.events.iter().all(|event| group_of(event.line, event.time) == DEFAULT_GROUP);
         let has_applies = test.events.iter().any(|event| matches!(event.what, EventKind::Apply { .. }));
-        if is_default || test.calls().next().is_none() && !has_applies {
+        if is_default {
+            let separate = self.connected.as_ref().and_then(|connected| connected.separate_in(&test));
+            return vec![Test { unread: separate, ..test }];
+        }
+        if test.calls().next().is_none() && !has_applies {
             return vec![test];
         }
         if test.calls().next().is_none() {

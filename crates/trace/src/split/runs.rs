@@ -2,7 +2,9 @@
 
 use crate::file_formats::json::Json;
 use crate::file_formats::json_scan::scan_objects;
+use crate::infer_rpcs::call_fields::loss_of;
 use crate::infer_rpcs::clock::time_of;
+use crate::infer_rpcs::line_kind::LineKind;
 use std::collections::BTreeMap;
 
 /// Maximum number of leading lines that are searched for the first run.
@@ -28,11 +30,14 @@ impl RunFilter {
         for line in text.split(|byte| *byte == b'\n').take(MAX_LINES_SEARCHED) {
             let has_time = |object: &Json<'_>| time_of(object).is_some();
             scan_objects(&String::from_utf8_lossy(line), "t", has_time, |object| {
+                if !LineKind::of(object).is_trace_line() {
+                    return;
+                }
                 let run = || run_of(object).map(str::to_owned);
                 first_line.get_or_insert_with(run);
                 if begins_run(object) {
                     first.get_or_insert_with(run);
-                } else if object.get("lost").is_some() {
+                } else if loss_of(object).is_some() {
                     first_lost.get_or_insert_with(run);
                 }
             });

@@ -1,7 +1,7 @@
 //! Tests that a trace line which cannot be read leaves its test unjudged, unlike one that is cut off, or a print.
 
 use super::builder::TraceBuilder;
-use raftglass_trace::{File, LineProblem, TestOutcome, Trace, Unreadable, UnreadableLine};
+use raftglass_trace::{File, LineProblem, TestOutcome, Trace, Unreadable, UnreadableLine, ValueForm};
 
 const VOTE: &str = concat!(
     r#"{"t":1006000,"us":50,"at":1,"rpc":"RequestVote","#,
@@ -42,8 +42,23 @@ fn mistakes() -> Vec<(String, LineProblem)> {
     let mut mistakes = Vec::from_iter(syntax.map(|line| (line, LineProblem::Syntax)));
     mistakes
         .extend(["\"noon\"", "-1", "null"].map(|time| (VOTE.replace("1006000", time), LineProblem::Time)));
-    mistakes.push((VOTE.replace(r#""t":1006000,"#, ""), LineProblem::Field));
-    mistakes.push((APPLY.replace(r#""index":1,"#, ""), LineProblem::Field));
+    let (missing, invalid) = (LineProblem::MissingField, LineProblem::InvalidField);
+    let with_field = |field: &str| VOTE.replace(r#""us":50"#, field);
+    mistakes.extend([
+        (VOTE.replace(r#""t":1006000,"#, ""), missing("t", ValueForm::Time)),
+        (VOTE.replace(r#""at":1,"#, ""), missing("at", ValueForm::Server)),
+        (VOTE.replace(r#""at":1,"rpc""#, r#""method""#), missing("rpc", ValueForm::Text)),
+        (VOTE.replace(r#""at":1"#, r#""at":["::1",7001]"#), invalid("at", ValueForm::Server)),
+        (with_field(r#""from":["::1",7000]"#), invalid("from", ValueForm::Server)),
+        (with_field(r#""us":"40µs""#), invalid("us", ValueForm::Duration)),
+        (with_field(r#""instance":"raft-2""#), invalid("instance", ValueForm::Number)),
+        (with_field(r#""lost":true"#), invalid("lost", ValueForm::Text)),
+        (APPLY.replace(r#""index":1,"#, ""), missing("index", ValueForm::Number)),
+        (APPLY.replace("command", "value"), missing("command", ValueForm::Any)),
+        (CONNECT.replace(r#""connect""#, "3"), invalid("event", ValueForm::Text)),
+        (CONNECT.replace(r#""connect""#, r#""hang","waits":{}"#), invalid("waits", ValueForm::Location)),
+        (r#"{"t":1006000,"n":1,"late":"very"}"#.to_owned(), invalid("late", ValueForm::Number)),
+    ]);
     mistakes
 }
 
