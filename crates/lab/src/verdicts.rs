@@ -3,6 +3,7 @@
 pub(crate) mod assessment;
 mod deciding_calls;
 pub(crate) mod evidence;
+mod first_mistakes;
 pub(crate) mod harm;
 pub(crate) mod hints;
 pub(crate) mod judged_run;

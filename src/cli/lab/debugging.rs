@@ -54,8 +54,8 @@ impl Debugging {
     }
 
     /// Writes the prints and the inputs. Returns the line that names the files that were written. `program` is
-    /// the shell command that starts a server.
-    pub(super) fn write(&self, program: &str, host: &mut dyn Host) -> Option<String> {
+    /// the shell command that starts a server, if the line is to show how to replay one.
+    pub(super) fn write(&self, program: Option<&str>, host: &mut dyn Host) -> Option<String> {
         self.transcript.write(host, program, self.accused.or(ServerId::new(1))?, self.time)
     }
 }

@@ -1,6 +1,7 @@
 //! The results of the lab's tests, independent of how the tests ran and of the output format.
 
 use super::debugging::Debugging;
+use super::early_stop::Symptom;
 use super::selection;
 use raftglass_lab::{Status, StepLog, SuitePart};
 use raftglass_sim::Micros;
@@ -22,6 +23,10 @@ pub(super) struct Results {
     pub(super) notes: Vec<String>,
     /// Whether [`TRACE_FILE`] holds the [traced](Self::traced) run.
     pub(super) is_trace_saved: bool,
+    /// The reason why the later parts are left out, if they are.
+    pub(super) early_stop: Option<String>,
+    /// The shell command to suggest if the only test passes.
+    pub(super) next_command: Option<String>,
 }
 
 /// The aggregated result of all runs of one test.
@@ -58,6 +63,8 @@ pub(super) struct RunResult {
     /// Number of requests sent.
     pub(super) requests: u64,
     pub(super) findings: Findings,
+    /// The kinds of its failure and its hint, for comparing it with other runs.
+    pub(super) symptoms: Vec<Symptom>,
     /// Whether the run reached the limit of real time.
     pub(super) is_timed_out: bool,
     /// Indented lines to print below the failure, such as the program's last input and its standard error.

@@ -31,7 +31,7 @@ pub(super) fn run(args: &TestArgs, host: &mut dyn Host) -> Outcome {
     let mut reporter = Reporter::new(args, results, host);
     interrupt::defer_exit(true);
     scenarios::run(args, &mut reporter);
-    if args.safety {
+    if args.safety && reporter.results.early_stop.is_none() {
         let test = match &schedule {
             Some(schedule) => safety::replay(args, schedule, has_disk),
             None => safety::run(args, has_disk, reporter.host),

@@ -2,6 +2,7 @@
 
 use super::TestArgs;
 use super::debugging::Debugging;
+use super::early_stop::{self, Symptom};
 use super::processes::Processes;
 use super::program_errors::program_failure_details;
 use super::reporter::Reporter;
@@ -10,10 +11,11 @@ use super::seeds;
 use raftglass_lab::{ALL, Failure, Gap, Programs, Test};
 use raftglass_text::lab::{self as text, Findings, Status};
 use raftglass_text::traces::Locator;
+use std::ops::ControlFlow;
 
 /// Returns the selected scenarios, without runs. Those with restarts are skipped unless `has_disk` is set.
 pub(super) fn plan(args: &TestArgs, has_disk: bool) -> Results {
-    let mut results = Results::default();
+    let mut results = Results { next_command: args.next_command(has_disk), ..Results::default() };
     for test in args.tests.iter().filter_map(|index| ALL.get(*index)) {
         let result = TestResult::new(Some(test.part), test.name);
         if has_disk || !test.restarts {
@@ -48,8 +50,16 @@ pub(super) fn run(args: &TestArgs, reporter: &mut Reporter<'_>) {
             let result = &mut reporter.results.tests[tests[index].0];
             result.add(run);
             result.is_finished = result.runs == args.seeds.1;
+            if args.may_stop_early() {
+                early_stop::remove_later_tests(&mut reporter.results);
+            }
             reporter.print_finished();
             reporter.host.progress(&text::progress(done, total, failed));
+            if reporter.results.early_stop.is_some() {
+                ControlFlow::Break(())
+            } else {
+                ControlFlow::Continue(())
+            }
         },
     );
     reporter.host.progress("");
@@ -68,6 +78,7 @@ fn run_once(args: &TestArgs, test: &Test, seed: u64, keeps_trace: bool) -> RunRe
         time: if let Some(Failure::Program(failure)) = failure { failure.time } else { figures.time },
         requests: figures.sent,
         findings: Findings::of_scenario(&judged, &assessment, args.policy(), Locator::Line),
+        symptoms: Symptom::of(&assessment, &judged.hints),
         is_timed_out: assessment.gap.is_some_and(Gap::is_timeout),
         details: assessment.failure.map(program_failure_details).unwrap_or_default(),
         repeat: args.repeat_command(test.name, seed),

@@ -12,7 +12,7 @@ pub(super) fn label(part: SuitePart) -> &'static str {
     }
 }
 
-fn part_name(part: SuitePart) -> &'static str {
+pub(super) fn part_name(part: SuitePart) -> &'static str {
     match part {
         SuitePart::Elections => "elections",
         SuitePart::Agreement => "agreement",

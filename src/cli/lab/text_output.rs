@@ -75,8 +75,11 @@ impl Printer<'_> {
         printed.chain(files.map(str::to_owned)).for_each(|line| self.print_indented(&line));
     }
 
-    /// Prints the notes on the whole run, and the number of passed tests.
+    /// Prints the next test, the notes on the whole run, and the number of passed tests.
     pub(super) fn print_summary(&mut self, results: &Results, interruption: Option<&str>) {
+        if let Some(command) = results.next_command.as_ref().filter(|_| results.passed().next().is_some()) {
+            self.print_indented(&text::next_test(command));
+        }
         results.notes.iter().for_each(|note| self.print(&text::note(note)));
         let count = |has: fn(&TestResult) -> bool| {
             results.tests.iter().filter(|test| test.failed == 0 && has(test)).count()
@@ -90,7 +93,7 @@ impl Printer<'_> {
         if !results.skipped.is_empty() {
             self.print(&text::left_out(results.skipped.len()));
         }
-        interruption.into_iter().for_each(|line| self.print(line));
+        results.early_stop.as_deref().into_iter().chain(interruption).for_each(|line| self.print(line));
     }
 
     /// Prints the lines below the headline of a test.
@@ -138,8 +141,6 @@ impl Printer<'_> {
             || status != Status::Passed && test.runs > 1
         {
             self.print_indented(&text::repeat(&run.repeat));
-        } else if status == Status::Passed && is_in_file {
-            self.print_indented(&text::questions_about(TRACE_FILE));
         }
     }
 }

@@ -118,11 +118,11 @@ impl Transcript {
     ///
     /// `S2.in` is the input of the last process of S2 that started by the time `until`, `S2.1.in` that of the
     /// process before it, and so on. Input files of an earlier run are emptied. The line shows how to replay
-    /// `server` with the shell command `program`.
+    /// `server` with the shell command `program`, if there is one.
     pub(super) fn write(
         &self,
         host: &mut dyn Host,
-        program: &str,
+        program: Option<&str>,
         server: ServerId,
         until: Micros,
     ) -> Option<String> {
@@ -148,7 +148,8 @@ impl Transcript {
         let log =
             save(LOG_FILE, &record.format_log(&files), is_log, host).then(|| text::server_log(LOG_FILE));
         let input = files.iter().flatten().find(|file| **file == input_file(server, 0));
-        let replay = input.map(|file| text::replay_server(&shell::with_input(program, file)));
+        let replay =
+            input.zip(program).map(|(file, program)| text::replay_server(&shell::with_input(program, file)));
         let parts = Vec::from_iter(log.into_iter().chain(replay).chain(remarks));
         (!parts.is_empty()).then(|| parts.join(JOINED.as_str()))
     }
@@ -248,7 +249,8 @@ mod tests {
         let mut files = Files::default();
         files.0.insert("S5.in".to_owned(), r#"{"event":"start","time":0}"#.to_owned());
         files.0.insert("S6.in".to_owned(), "not from the lab".to_owned());
-        let line = run_with_restarts().write(&mut files, "./raft", server(2), Micros::from_millis(2500));
+        let line =
+            run_with_restarts().write(&mut files, Some("./raft"), server(2), Micros::from_millis(2500));
         assert!(line.unwrap().ends_with("in lab.log; to replay one server: ./raft < S2.in"));
         let log = "0.000 s S1 (new process, with its input in S1.in)\n\
                    0.000 s S2 (new process, with its input in S2.1.in)\n\
@@ -280,7 +282,7 @@ mod tests {
         lock(&transcript.0).input_bytes = MAX_INPUT_BYTES;
         transcript.record_event(server(1), time, "timer", &vec![b'x'; MAX_PRINTED_BYTES]);
         transcript.record_event(server(1), time, "timer", b"last");
-        let line = transcript.write(&mut files, "./raft", server(1), time).unwrap();
+        let line = transcript.write(&mut files, Some("./raft"), server(1), time).unwrap();
         assert!(line.ends_with("S1.in is incomplete: the input was too long"), "{line}");
         assert_eq!(files.0["S1.in"], "start\nrequest\n");
         assert_eq!(files.0["lab.log"], "(earlier output omitted: too long)\n4.000 s S1: last\n");

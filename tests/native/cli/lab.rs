@@ -2,6 +2,7 @@
 
 mod autograder;
 mod evidence;
+mod first_program;
 mod foreign_files;
 mod hints;
 mod injected_bugs;
@@ -107,7 +108,6 @@ fn failure_is_reproducible_from_its_seed() {
 fn trace_of_single_passed_run_works_for_exams() {
     let folder = TestDir::new().with_file("raft.py", RAFT);
     let passed = folder.run(&["lab", "Rejoin", "--", "python3", "raft.py"], "");
-    assert!(passed.output.contains("raftglass exam --trace lab.trace\n"), "{passed:?}");
     let checked = folder.run(&["check", "lab.trace"], "");
     assert!(checked.output.contains("nothing wrong") && !checked.output.contains("failed"), "{checked:?}");
     let asked = folder.run(&["exam", "--trace", "lab.trace"], "");

@@ -18,7 +18,7 @@ const MAX_TIMER: Micros = Micros::from_millis(5_000);
 const MIN_SINGLE_STEPS: usize = 15;
 
 /// An observation that may explain a failure or a warning.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Hint {
     /// No server ever reported to be leader. Holds the first one that received the votes of a majority.
     NeverLeader(Option<ServerId>),
@@ -32,6 +32,28 @@ pub enum Hint {
     RefusedWithoutTimer(ServerId, Micros),
     /// This server has set its timer to this delay, which is too long for any test.
     LongTimer(ServerId, Micros),
+    /// This server started the first election after only this time, and most others were as hasty.
+    ShortTimer(ServerId, Micros),
+    /// A server applied something other than the command that was accepted at an index.
+    WrongCommand {
+        /// The server.
+        server: ServerId,
+        /// The index.
+        index: Index,
+        /// The value of `command` in its `apply`.
+        applied: String,
+        /// The command that a leader accepted.
+        expected: String,
+    },
+    /// A leader accepted a command, but sent its entry in no request.
+    NeverSent {
+        /// The leader.
+        leader: ServerId,
+        /// The index that it gave the command.
+        index: Index,
+        /// The command.
+        command: String,
+    },
     /// A follower started an election because an AppendEntries of its leader did not reset its timer.
     TimerNotReset {
         /// The follower.
@@ -124,6 +146,14 @@ impl Evidence<'_> {
     }
 
     fn explain(&self, failure: &Failure) -> Vec<Hint> {
+        match self.first_mistake(failure) {
+            // A leader without a timer, or one that searches too slowly for a match, may never get to the entry.
+            Some(hint @ Hint::NeverSent { .. }) => {
+                return [hint].into_iter().chain(self.timer().or_else(|| self.slow_backup())).collect();
+            }
+            Some(hint) => return vec![hint],
+            None => {}
+        }
         let progress = match failure {
             Failure::Noop(..) => return vec![Hint::Noop],
             Failure::TooMuch { what: Counted::Bytes | Counted::Requests, .. } => return Vec::new(),
@@ -157,12 +187,12 @@ impl Evidence<'_> {
         progress.into_iter().chain(cause).chain(self.unused_majority()).collect()
     }
 
-    fn test(&self) -> Option<&Test> {
+    pub(super) fn test(&self) -> Option<&Test> {
         self.review?.test()
     }
 
     /// Returns the calls by sequence number. A call with several lines is represented by its handled one.
-    fn calls(&self) -> BTreeMap<u64, &Call> {
+    pub(super) fn calls(&self) -> BTreeMap<u64, &Call> {
         let mut calls = BTreeMap::new();
         for (_, call) in self.test().into_iter().flat_map(Test::calls) {
             if let Some(number) = call.number.filter(|n| call.handled().is_some() || !calls.contains_key(n)) {
@@ -410,11 +440,11 @@ impl Evidence<'_> {
     }
 }
 
-fn message(call: &Call) -> Option<&Message> {
+pub(super) fn message(call: &Call) -> Option<&Message> {
     if let Request::Message(message) = &call.request { Some(message) } else { None }
 }
 
 /// Converts the ID of a server in a parsed trace, which is one above its number, to its ID in the lab.
-fn lab_id(server: ServerId) -> Option<ServerId> {
+pub(super) fn lab_id(server: ServerId) -> Option<ServerId> {
     ServerId::new(server.number().checked_sub(1)?)
 }

@@ -24,6 +24,25 @@ pub(super) struct Observations {
     pub(super) had_term: bool,
     /// The first leader that moved to a higher term and remained leader, with that term.
     pub(super) kept_leader: Option<(ServerId, Term)>,
+    /// The commands that leaders accepted, in order.
+    pub(super) proposals: Vec<Proposal>,
+    /// The elections that timers started, in order.
+    pub(super) elections: Vec<Election>,
+}
+
+/// A command that a leader accepted.
+pub(super) struct Proposal {
+    pub(super) leader: ServerId,
+    pub(super) term: Term,
+    pub(super) index: Index,
+    pub(super) command: String,
+}
+
+/// A timer event at which a server moved to a higher term.
+pub(super) struct Election {
+    pub(super) server: ServerId,
+    /// Time since the server's start, its previous election or the last request to it, whichever is shortest.
+    pub(super) wait: Micros,
 }
 
 /// The state of a server since its last start. Assumes one timer per server, which each new one replaces.
@@ -36,6 +55,8 @@ pub(super) struct ServerState {
     pub(super) timer: (Micros, Micros),
     /// Indexes in `Observations::deliveries` of the requests received since the timer was set.
     since_timer: Vec<usize>,
+    /// The time from which [`Election::wait`] counts.
+    waits_since: Micros,
 }
 
 /// A request that reached its recipient.
@@ -98,13 +119,15 @@ impl ServerState {
 
 impl Observations {
     fn record(&mut self, id: ServerId, now: Micros, event: &Event<'_>, actions: &Actions) {
-        let started = || ServerState { timer: (now, now), ..ServerState::default() };
+        let started = || ServerState { timer: (now, now), waits_since: now, ..ServerState::default() };
         let server = self.servers.entry(id).or_insert_with(started);
         if actions.term > server.term {
             if server.leads && actions.leads {
                 self.kept_leader.get_or_insert((id, actions.term));
             }
             if let Event::Timer(_) = event {
+                self.elections.push(Election { server: id, wait: now.since(server.waits_since) });
+                server.waits_since = now;
                 for index in &server.since_timer {
                     self.deliveries[*index].election = Some((now, server.term));
                 }
@@ -121,7 +144,16 @@ impl Observations {
             server.timer = (now, now.plus(*delay));
             server.since_timer.clear();
         }
+        if let (Event::Command(command), Some(index)) = (event, actions.taken) {
+            self.proposals.push(Proposal {
+                leader: id,
+                term: actions.term,
+                index,
+                command: (*command).to_owned(),
+            });
+        }
         if let Event::Request(call) = event {
+            server.waits_since = now;
             server.since_timer.extend(actions.wake.is_empty().then_some(self.deliveries.len()));
             let sends_back = actions.requests.iter().any(|(to, _)| *to == call.from());
             self.deliveries.push(Delivery {

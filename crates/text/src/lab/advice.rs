@@ -24,8 +24,11 @@ pub(super) fn of_hints(run: &JudgedRun) -> Option<Advice> {
             }
             Hint::KeptLeader(..) => (None, "minority-leader"),
             Hint::NotCommitted(..) => (Some("reply"), "one-entry"),
+            Hint::WrongCommand { .. } | Hint::NeverSent { .. } => (None, "one-entry"),
             Hint::SlowBackup(..) => (Some("reply"), "figure-7"),
-            Hint::Excess(RequestKind::Heartbeat, _) | Hint::LongTimer(..) => (None, "timing"),
+            Hint::Excess(RequestKind::Heartbeat, _) | Hint::LongTimer(..) | Hint::ShortTimer(..) => {
+                (None, "timing")
+            }
             _ => return None,
         })
     })

@@ -1,8 +1,11 @@
 //! Hints on the cause of a failed lab test.
 
 use crate::common::servers::server_list;
-use crate::common::units::seconds;
+use crate::common::units::{seconds, truncated};
 use raftglass_lab::{Hint, RequestKind};
+
+/// Length to which a command is shortened.
+const MAX_COMMAND_CHARS: usize = 60;
 
 /// Describes an observation that may explain a failure or a warning.
 pub fn describe_hint(hint: &Hint) -> String {
@@ -36,6 +39,24 @@ pub fn describe_hint(hint: &Hint) -> String {
             "{server} set its timer to {delay}: “timer” is a delay in milliseconds",
             server,
             delay = seconds(delay.0)
+        ),
+        Hint::ShortTimer(server, wait) => t!(
+            "{server} started an election after only {millis} ms: “timer” is in milliseconds, not seconds",
+            server,
+            millis = wait.0.div_ceil(1000)
+        ),
+        Hint::WrongCommand { server, index, ref applied, ref expected } => t!(
+            "{server} applied “{applied}” at index {index}; expected “{expected}”, exactly as in the “command” event",
+            server,
+            applied = truncated(applied, MAX_COMMAND_CHARS),
+            index,
+            expected = truncated(expected, MAX_COMMAND_CHARS)
+        ),
+        Hint::NeverSent { leader, index, ref command } => t!(
+            "{leader} gave “{command}” index {index}, but never sent that entry. An AppendEntries needs the entries from prevLogIndex + 1 on",
+            leader,
+            command = truncated(command, MAX_COMMAND_CHARS),
+            index
         ),
         Hint::TimerNotReset { server, leader, received, election } => t!(
             "{server} answered an AppendEntries of its leader {leader} at {received} without “timer”, and started an election at {election}",

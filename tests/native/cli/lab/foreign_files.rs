@@ -49,9 +49,10 @@ fn foreign_files_change_no_verdict() {
     let (_, output) =
         assert_keeps(&["lab.trace"], &["lab", "--replay", "failed", "--json", "--", "python3", "raft.py"], 1);
     assert!(output.contains(r#""trace":null"#), "{output}");
+    assert_keeps(&["lab.log"], &["lab", "InitialElection", "--", "python3", "raft.py"], 0);
     let (folder, output) =
-        assert_keeps(&["lab.log"], &["lab", "InitialElection", "--", "python3", "raft.py"], 0);
-    assert!(output.contains("  to replay one server: python3 raft.py < S1.in\n"), "{output}");
+        assert_keeps(&["lab.log"], &["lab", "--replay", "failed", "--", "python3", "raft.py"], 1);
+    assert!(output.contains("  to replay one server: python3 raft.py < S"), "{output}");
     assert!(output.contains("lab.trace") && !read(&folder, "lab.trace").is_empty(), "{output}");
 }
 
