@@ -1,66 +1,63 @@
-//! Recognizes the CLI's earlier outputs, which are the only files that it replaces under a name that the user did not give.
-//!
-//! Each is recognized by how it begins. `tests/released/outputs/` has those of earlier releases.
+//! Ends the CLI's outputs with a checksum. Under a name that the user did not give, it replaces only a file that still
+//! matches its checksum.
 
 use super::host::{Host, ReadError};
 use raftglass_text::cli as text;
+use xxhash_rust::xxh64::Xxh64;
 
-/// Number of leading bytes that are examined. They must include a title, whose length the user chooses.
-const MAX_EXAMINED_BYTES: usize = 1 << 20;
+/// Size above which a file is not an output. The largest exam has less than 3 MB.
+const MAX_OUTPUT_BYTES: usize = 64 << 20;
 
-/// A test of whether the beginning of a file is that of one kind of output.
-pub(super) type Recognizer = fn(&[u8]) -> bool;
+/// Returns an HTML or SVG `document`, followed by its checksum in a comment.
+pub(super) fn with_checksum(document: &str) -> String {
+    format!("{document}{}\n", checksum_comment(document.as_bytes()))
+}
 
-/// Returns whether `file` is missing, empty or an earlier output. A file that cannot be read is none of these.
-pub(super) fn is_replaceable(file: &str, is_own: Recognizer, host: &mut dyn Host) -> bool {
-    match host.read_output(file, MAX_EXAMINED_BYTES) {
-        Ok(bytes) => bytes.is_empty() || is_own(&bytes),
-        Err(error) => error == ReadError::Missing,
+/// Returns a `zip` file without a comment, with its checksum as the comment.
+#[cfg(any(test, feature = "npm_cli", feature = "serve"))]
+pub(super) fn zip_with_checksum(mut zip: Vec<u8>) -> Vec<u8> {
+    // Such a file ends with the length of its comment.
+    zip.truncate(zip.len().saturating_sub(size_of::<u16>()));
+    zip.extend((checksum_comment(&[]).len() as u16).to_le_bytes());
+    zip.extend(checksum_comment(&zip).into_bytes());
+    zip
+}
+
+/// Returns an error unless `file` is missing, empty or an unedited output. A file that cannot be read is none of these.
+pub(super) fn check(file: &str, host: &mut dyn Host) -> Result<(), String> {
+    match host.read_output(file, MAX_OUTPUT_BYTES) {
+        Ok(bytes) if bytes.is_empty() || matches_checksum(&bytes) => Ok(()),
+        Err(ReadError::Missing) => Ok(()),
+        _ => Err(text::not_written(file, &text::IS_EDITED)),
     }
 }
 
-/// Returns an error that suggests `-o` unless `file` [is replaceable](is_replaceable).
-pub(super) fn check(file: &str, is_own: Recognizer, host: &mut dyn Host) -> Result<(), String> {
-    if is_replaceable(file, is_own, host) { Ok(()) } else { Err(text::not_written(file, &text::IS_FOREIGN)) }
+fn matches_checksum(file: &[u8]) -> bool {
+    let trimmed = file.trim_ascii_end();
+    let (contents, comment) = trimmed.split_at(trimmed.len().saturating_sub(checksum_comment(&[]).len()));
+    file.len() <= MAX_OUTPUT_BYTES && comment == checksum_comment(contents).as_bytes()
 }
 
-/// Recognizes an exam or its key.
-pub(super) fn is_exam(bytes: &[u8]) -> bool {
-    is_page_with_rule(bytes, "body { font: 11pt/1.4 Georgia, 'Noto Serif CJK SC'")
+/// Returns a comment of constant length with the checksum of `contents`. Later releases must accept this format.
+fn checksum_comment(contents: &[u8]) -> String {
+    let mut hasher = Xxh64::new(0);
+    // Git may convert the line endings.
+    contents.split(|byte| *byte == b'\r').for_each(|part| hasher.update(part));
+    format!("<!-- raftglass checksum {:016x} -->", hasher.digest())
 }
 
-/// Recognizes a storyboard or a handout.
-pub(super) fn is_storyboard(bytes: &[u8]) -> bool {
-    is_page_with_rule(bytes, "html { color-scheme: light; background: #fff; color: #191c28")
-}
+#[cfg(test)]
+mod tests {
+    use super::*;
 
-/// Returns whether `bytes` are a page for printing whose style sheet begins with the margins and then `rule`.
-fn is_page_with_rule(bytes: &[u8], rule: &str) -> bool {
-    // Git may have converted the line endings.
-    let page = String::from_utf8_lossy(bytes).replace("\r\n", "\n");
-    let style = page.split_once("</title>\n<style>\n@page { margin: 15mm 16mm }\n");
-    page.starts_with("<!doctype html>\n") && style.is_some_and(|(_, rules)| rules.starts_with(rule))
-}
-
-/// Recognizes an animated or still picture, by its start tag and the colour of its text.
-pub(super) fn is_picture(bytes: &[u8]) -> bool {
-    let svg = String::from_utf8_lossy(bytes);
-    let Some((tag, rest)) = svg.split_once("><title>") else { return false };
-    tag.starts_with(r#"<svg xmlns="http://www.w3.org/2000/svg" width=""#)
-        && tag.contains(r#"" role="img" lang=""#)
-        && rest.contains("#191c28")
-}
-
-/// Recognizes a SCORM package, by the identifier in its manifest.
-#[cfg(any(feature = "npm_cli", feature = "serve"))]
-pub(super) fn is_scorm_package(bytes: &[u8]) -> bool {
-    /// Offset of the first file's name in a zip file. Without an extra field, its deflated contents follow.
-    const NAME_OFFSET: usize = 30;
-    let Some(deflated) = bytes.get(NAME_OFFSET..).and_then(|rest| rest.strip_prefix(b"imsmanifest.xml"))
-    else {
-        return false;
-    };
-    miniz_oxide::inflate::decompress_to_vec_with_limit(deflated, MAX_EXAMINED_BYTES).is_ok_and(|manifest| {
-        String::from_utf8_lossy(&manifest).contains(r#"<manifest identifier="raftglass-"#)
-    })
+    #[test]
+    fn a_zip_file_has_its_checksum_as_its_comment() {
+        let empty = [&b"PK\x05\x06"[..], &[0; 18]].concat();
+        let mut zip = zip_with_checksum(empty.clone());
+        let comment_len = u16::from_le_bytes([zip[20], zip[21]]);
+        assert_eq!((&zip[..20], zip.len()), (&empty[..20], empty.len() + usize::from(comment_len)));
+        assert!(matches_checksum(&zip) && !matches_checksum(&empty));
+        zip[10] = 1;
+        assert!(!matches_checksum(&zip));
+    }
 }

@@ -53,7 +53,7 @@ pub(super) fn run(args: &ScormArgs, host: &mut dyn Host) -> Outcome {
     }
     let file = args.output.clone().unwrap_or_else(|| format!("{}.zip", unit.name));
     if args.output.is_none()
-        && let Err(message) = own_files::check(&file, own_files::is_scorm_package, host)
+        && let Err(message) = own_files::check(&file, host)
     {
         return fail(&message, host);
     }
@@ -159,7 +159,7 @@ impl Unit {
         let manifest = self.manifest(&files).into_bytes();
         files.insert(0, ("imsmanifest.xml".to_owned(), manifest));
         // Writing to memory cannot fail, and all file names of the site are valid.
-        crate::zip::zip(&files, ZIP_EPOCH).unwrap_or_default()
+        crate::zip::zip(&files, ZIP_EPOCH).map(own_files::zip_with_checksum).unwrap_or_default()
     }
 
     fn launch_page(&self, first_result: bool) -> String {

@@ -33,7 +33,7 @@ test("a folder and a file that is too long are refused", async () => {
     "long.raft: error: the file exceeds the size limit of 4 MiB\n");
 });
 
-test("under a name of its own choice, a command replaces only its own output", async (t) => {
+test("under a name of its own choice, a command replaces only its own unedited output", async (t) => {
   for (const [words, file] of [
     [["exam", "--questions", "2", "--seed", "71"], "exam.html"],
     [["exam", "--questions", "2", "--seed", "71"], "exam-key.html"],
@@ -51,14 +51,18 @@ test("under a name of its own choice, a command replaces only its own output", a
     };
     const refused = await runOver("mine");
     assert.deepEqual([refused.status, String(refused.written)], [2, "mine"], file);
-    assert.match(refused.errors, /is not an output of this command\. Choose another name with -o/);
+    assert.match(refused.errors, /it has been edited, .* Rename or delete it/);
     assert.deepEqual((await fs.readdir(cwd)).sort(), [file, "quiz.raft"].sort());
 
     const { status, written } = await runOver("");
     assert.ok(status === 0 && written.length > 0, file);
-    for (const earlier of [Buffer.concat([written, Buffer.from("earlier")]), await fs.readFile(`tests/released/outputs/en/${file}`)]) {
-      const again = await runOver(earlier);
-      assert.ok(again.status === 0 && again.written.equals(written), `${file}: ${again.errors}`);
+    const again = await runOver(written);
+    assert.ok(again.status === 0 && again.written.equals(written), `${file}: ${again.errors}`);
+    const edited = Buffer.from(written);
+    edited[edited.length >> 1] ^= 1;
+    for (const kept of [edited, await fs.readFile(`tests/released/outputs/en/${file}`)]) {
+      const over = await runOver(kept);
+      assert.ok(over.status === 2 && over.written.equals(kept), `${file}: ${over.errors}`);
     }
   }
 });

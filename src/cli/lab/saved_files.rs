@@ -1,13 +1,18 @@
 //! Writes the files of a run, unless they would replace a file that the lab did not write.
 
 use crate::cli::error_formatting::{fail, warn_at};
-use crate::cli::host::Host;
-use crate::cli::own_files::{Recognizer, is_replaceable};
+use crate::cli::host::{Host, ReadError};
 use raftglass_text::cli::not_written;
 use raftglass_text::lab as text;
 
 /// The first line of a truncated log of Maelstrom nodes in release 0.9.1, in each language.
 const RELEASED_NOTES: [&str; 2] = ["earlier lines were dropped", "更早的行已被丢弃"];
+
+/// Number of leading bytes of a file that are examined.
+const MAX_EXAMINED_BYTES: usize = 4096;
+
+/// A test of whether the beginning of a file is that of one kind of output.
+type Recognizer = fn(&[u8]) -> bool;
 
 /// Writes `file`, and returns whether it did. If not, prints the reason, which does not affect the outcome.
 pub(super) fn save(file: &str, contents: &str, is_own: Recognizer, host: &mut dyn Host) -> bool {
@@ -17,6 +22,14 @@ pub(super) fn save(file: &str, contents: &str, is_own: Recognizer, host: &mut dy
         return false;
     }
     host.write(file, contents.as_bytes()).map_err(|error| fail(&not_written(file, &error), host)).is_ok()
+}
+
+/// Returns whether `file` is missing, empty or an earlier output. A file that cannot be read is none of these.
+fn is_replaceable(file: &str, is_own: Recognizer, host: &mut dyn Host) -> bool {
+    match host.read_output(file, MAX_EXAMINED_BYTES) {
+        Ok(bytes) => bytes.is_empty() || is_own(&bytes),
+        Err(error) => error == ReadError::Missing,
+    }
 }
 
 /// Recognizes a trace by its first time, which is within 1,000 s of the lab's fixed start in 2020.

@@ -44,7 +44,10 @@ fn writes_one_file_per_version() {
         week-A.html, week-B.html: one version each, to print on both sides.\n";
     assert_eq!(two, CliOutput { output: output.to_owned(), errors: String::new(), status: Some(0) });
     let read = |name| fs::read_to_string(folder.0.join(name)).expect("it was written");
-    let questions = |name| read(name).split_once("<section>").expect("a version").1.to_owned();
+    let questions = |name| {
+        let page = read(name);
+        page[page.find("<section>").expect("a version")..page.rfind("</html>").expect("an end")].to_owned()
+    };
     assert_eq!(
         questions("exam.html"),
         questions("week-A.html"),

@@ -1,4 +1,4 @@
-//! Tests that a command replaces only its own output under a name that the user did not give, and tests of `-o -`.
+//! Tests that a command replaces only its own unedited output under a name that the user did not give, and tests of `-o -`.
 
 use super::harness::TestDir;
 use std::collections::BTreeMap;
@@ -37,6 +37,12 @@ fn files(folder: &TestDir) -> BTreeMap<OsString, Vec<u8>> {
     entries.map(|entry| (entry.file_name(), fs::read(entry.path()).unwrap_or_default())).collect()
 }
 
+fn refusal(file: &str) -> String {
+    format!(
+        "cannot write {file}: it has been edited, or is from another program or an earlier release. Rename or delete it"
+    )
+}
+
 /// Asserts that `command` fails with `message`, and writes nothing.
 #[track_caller]
 fn assert_refused(folder: &TestDir, command: &str, message: &str) {
@@ -61,9 +67,7 @@ fn assert_replaces(command: &str, file: &str, contents: &[u8]) -> Vec<u8> {
 #[test]
 fn a_foreign_file_is_refused_before_anything_is_written() {
     for (command, file) in DERIVED_NAMES {
-        let message = format!(
-            "cannot write {file}: it exists, and is not an output of this command. Choose another name with -o"
-        );
+        let message = refusal(file);
         for contents in [MY_PAGE, MY_PICTURE] {
             assert_refused(&folder().with_file(file, contents), command, &message);
         }
@@ -74,15 +78,34 @@ fn a_foreign_file_is_refused_before_anything_is_written() {
 }
 
 #[test]
-fn an_empty_file_and_an_earlier_output_are_replaced() {
+fn an_empty_file_and_an_unedited_output_are_replaced_but_no_edited_one() {
     for (command, file) in DERIVED_NAMES {
         let output = String::from_utf8(assert_replaces(command, file, b"")).unwrap();
-        assert_replaces(command, file, (output.replace('\n', "\r\n") + "earlier").as_bytes());
+        assert_replaces(command, file, output.replace('\n', "\r\n").as_bytes());
+        let without_checksum = output.rsplit_once("<!--").unwrap().0.to_owned();
+        for edited in
+            [output.replacen("<title>", "<title>My ", 1), output.clone() + "Good luck!", without_checksum]
+        {
+            assert_refused(&folder().with_file(file, edited), command, &refusal(file));
+        }
     }
 }
 
 #[test]
-fn the_outputs_of_the_last_release_are_replaced() {
+fn an_output_with_the_first_format_of_the_checksum_is_replaced() {
+    let picture = include_bytes!("../../released/outputs/checksum.svg");
+    assert_replaces("picture quiz.raft", "quiz.svg", picture);
+}
+
+#[test]
+fn an_edited_key_to_another_exam_is_refused_for_its_seed() {
+    let key = assert_replaces("exam --seed 71 --questions 1", "exam-key.html", b"");
+    let folder = folder().with_file("exam-key.html", [&key[..], b"Half a point for B."].concat());
+    assert_refused(&folder, "exam --seed 72 --questions 1", "71");
+}
+
+#[test]
+fn the_outputs_of_a_release_without_checksums_are_refused() {
     let released = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/outputs");
     for (command, path) in [
         ("exam --seed 71 --questions 2", "en/exam.html"),
@@ -94,7 +117,12 @@ fn the_outputs_of_the_last_release_are_replaced() {
         ("storyboard quiz.raft", "en/quiz-storyboard.html"),
         ("storyboard quiz.raft --handout", "zh/quiz-handout.html"),
     ] {
-        assert_replaces(command, &path["en/".len()..], &fs::read(released.join(path)).unwrap());
+        let file = &path["en/".len()..];
+        assert_refused(
+            &folder().with_file(file, fs::read(released.join(path)).unwrap()),
+            command,
+            &refusal(file),
+        );
     }
 }
 

@@ -72,7 +72,9 @@ fn draws_a_step_with_its_labels() {
     assert!(first.contains(">term 5 from index 2<") && !last.contains(">term 5 from index 2<"));
     assert_eq!(last, draw(&folder, &["a.raft", "--still"]));
     let storyboard = folder.run(&["storyboard", "a.raft", "-o", "-"], "").output;
-    assert!(storyboard.contains(first.trim_end()) && storyboard.contains(last.trim_end()));
+    assert!(
+        [first, last].iter().all(|svg| storyboard.contains(svg.rsplit_once("<!--").unwrap().0.trim_end()))
+    );
 }
 
 #[test]

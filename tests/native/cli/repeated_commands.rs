@@ -13,7 +13,8 @@ fn read(folder: &TestDir, file: &str) -> String {
 /// Runs a command twice, and asserts that the second run replaces each of `files`.
 #[track_caller]
 fn assert_repeats(folder: &TestDir, command: &str, files: &[&str]) {
-    const MARK: &str = "from the first run";
+    // Line endings are no edit.
+    const MARK: &str = "\r\n\r\n";
     let arguments = Vec::from_iter(command.split(' '));
     let first = folder.run(&arguments, "");
     for file in files {

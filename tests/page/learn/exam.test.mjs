@@ -64,7 +64,10 @@ async function assertKeyFitsSheets(t, files, { questions, versions }) {
   t.after(() => rm(folder, { recursive: true }));
   const options = ["--seed", seed, "--questions", String(questions), "--versions", String(versions)];
   await raftglass(["exam", ...options, "-o", `${stem}.html`], "", folder);
-  for (const [name, text] of Object.entries(files)) assert.equal(text, await readFile(join(folder, name), "utf8"), name);
+  for (const [name, text] of Object.entries(files)) {
+    const written = await readFile(join(folder, name), "utf8");
+    assert.equal(text, written.replace(/<!-- raftglass checksum \w+ -->\n$/, ""), name);
+  }
   for (const name of sheetNames) assert.ok(!files[name].includes(seed), `${name} reveals the seed`);
   return seed;
 }
