@@ -11,8 +11,8 @@ use std::time::{Duration, Instant};
 /// client has all addresses of its cluster, no request can succeed without one of them anyway.
 const MAJORITY_WAIT: Duration = Duration::from_secs(1);
 
-/// Time to wait for the other servers once half have sent a name, so that they could only cause a tie. It is short,
-/// because a client with two addresses waits this long if one server hangs.
+/// Time to wait for the other servers once they are too few for such a majority, so that they could only reveal a
+/// conflict. It is short, because a client with two addresses waits this long if one server hangs.
 const TIE_WAIT: Duration = Duration::from_millis(200);
 
 /// One server's response to the request for its cluster's name.
@@ -90,8 +90,9 @@ impl Tally {
     /// Returns how much longer to wait for the other servers, or `None` if there is no name to continue with.
     fn max_wait(&self) -> Option<Duration> {
         let (first, _) = self.names().next()?;
-        let votes = self.names().filter(|(name, _)| *name == first).count();
-        Some(if votes * 2 >= self.addresses { TIE_WAIT } else { MAJORITY_WAIT })
+        let pending = self.addresses - self.responses.len();
+        let rivals = pending + self.names().filter(|(name, _)| *name != first).count();
+        Some(if rivals * 2 > self.addresses { MAJORITY_WAIT } else { TIE_WAIT })
     }
 
     fn result(&self) -> PollResult {
@@ -153,6 +154,18 @@ mod tests {
         {
             assert_eq!(poll_of(servers), PollResult::Agreed(name("a")), "{servers}");
         }
+    }
+
+    #[test]
+    fn waits_long_only_while_another_name_can_get_a_majority() {
+        let wait = |responses: Vec<Response>| {
+            let responses = responses.into_iter().map(|response| (response, String::new())).collect();
+            Tally { addresses: 3, responses }.max_wait()
+        };
+        let named = |digit| Response::Name(name(digit));
+        assert_eq!(wait(vec![named("a")]), Some(MAJORITY_WAIT));
+        assert_eq!(wait(vec![named("a"), named("b")]), Some(MAJORITY_WAIT));
+        assert_eq!(wait(vec![named("a"), Response::Failed(None)]), Some(TIE_WAIT));
     }
 
     #[test]
