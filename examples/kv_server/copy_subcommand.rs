@@ -2,6 +2,7 @@
 
 use crate::arguments::Target;
 use crate::store::summary;
+use crate::subcommands::with_subcommands;
 use raftglass::kv::{Answer, ClientId, Command, KvStore, Proposal, RequestTag};
 use raftglass::node::tcp::{ClusterName, LineClient, NoAnswer, random_number};
 use raftglass::raft::{Apply, Entry, Index, Term};
@@ -93,7 +94,7 @@ fn send_marker(client: &mut LineClient, serial: u64, timeout: Duration) -> Resul
 fn replay(data: &[PathBuf], quorum: Quorum) -> Result<KvStore, Box<dyn Error>> {
     let newest = newest_log(data, quorum).map_err(|error| match error {
         NewestLogError::TooFew { found: 1.., .. } => format!("{error}. If those are lost, pass --survivors"),
-        error => error.to_string(),
+        error => with_subcommands(&error),
     })?;
     let mut kv = KvStore::default();
     for (index, entry) in newest.log.iter_from(Index(1)) {

@@ -94,7 +94,7 @@ fn start_server(options: ServerOptions) -> Result<Server<Store>, String> {
 }
 
 /// Formats a message of the library, with this program's subcommands and options in place of the library's items.
-fn with_subcommands(message: &impl std::fmt::Display) -> String {
+pub fn with_subcommands(message: &impl std::fmt::Display) -> String {
     message
         .to_string()
         .replace("`create_directory`", "`kv_server create`")

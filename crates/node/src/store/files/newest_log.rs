@@ -4,6 +4,7 @@ use super::file_names::file_of_cell;
 use super::member_format::{self, ABSTAIN_PREFIX, CLUSTER_PREFIX, GENERATION_PREFIX, NEW_LINE};
 use super::read_only_directory::ReadOnlyDirectory;
 use super::{LogFile, OpenError, admitted_format};
+use crate::runtime::divergence_file;
 use crate::store::Corruption;
 use raftglass_raft::{Entry, Index, Log, Payload, Term};
 use std::collections::{BTreeMap, BTreeSet};
@@ -54,6 +55,9 @@ pub enum NewestLogError {
     DifferentGenerations(PathBuf, PathBuf),
     /// These two directories of one cluster have different entries of the same term at this index.
     Diverged(PathBuf, PathBuf, Index),
+    /// This directory's server has stopped because its leader contradicted it. It can only be used alone, with
+    /// [`Quorum::Survivors`].
+    Stopped(PathBuf),
 }
 
 /// Returns the most up-to-date log in the data directories of a stopped cluster, to carry its state over to a new
@@ -70,6 +74,10 @@ pub fn newest_log(directories: &[impl AsRef<Path>], quorum: Quorum) -> Result<Ne
     let mut newest = Log::default();
     for directory in directories {
         let (owner, log) = read(directory.as_ref())?;
+        let is_chosen_alone = directories.len() == 1 && quorum == Quorum::Survivors;
+        if !is_chosen_alone && divergence_file::read(&owner.directory).is_some() {
+            return Err(NewestLogError::Stopped(owner.directory));
+        }
         owners.iter().try_for_each(|other| other.check_same_history(&owner))?;
         owners.push(owner);
         if log.last() > newest.last() {
@@ -212,6 +220,12 @@ impl fmt::Display for NewestLogError {
                  and leave out the one whose commands you give up",
                 one.display(),
                 other.display()
+            ),
+            NewestLogError::Stopped(directory) => write!(
+                f,
+                "{} has diverged from its cluster, and may hold the only copy of acknowledged commands. To keep those and give \
+                 up the later ones, pass it alone, with `Quorum::Survivors`. To give them up instead, leave it out",
+                directory.display()
             ),
             NewestLogError::TooFew { found, needed } => write!(
                 f,
