@@ -230,6 +230,21 @@ fn replacement_with_the_addresses_of_another_cluster_does_not_expel_its_server()
 }
 
 #[test]
+fn replacement_that_no_peer_can_reach_does_not_expel_a_server_during_its_restart() {
+    let mut cluster = running("stray");
+    let old = unmount(&mut cluster, 3, "old");
+    cluster.settings(3).create_replacement().unwrap();
+    // The proxy, to which the peers connect, does not lead to this server.
+    let stray = Server::start(cluster.settings(3), counter(0)).unwrap().spawn().unwrap();
+    let first_wait = Wait::Admission(ServerSet::up_to(2));
+    let wait = wait_for("a verdict", || stray.status().waits_for.filter(|wait| *wait != first_wait));
+    assert!(matches!(wait, Wait::Admission(_)), "{wait}");
+    start_on(&mut cluster, 3, &old);
+    assert_count(&cluster, 3, "1");
+    assert_eq!(term_of_s3(&cluster.data(1)), 0);
+}
+
+#[test]
 fn handle_of_a_replacement_reports_each_wait() {
     let mut cluster = running("handle-waits");
     cluster.replace_disk(3);
@@ -280,7 +295,16 @@ fn server_stops_and_stays_stopped_if_an_older_copy_has_undone_a_commit() {
         assert!(stop.contains(part), "{stop}");
     }
     assert_eq!(cluster.start(1, counter(0), |_| {}).unwrap().to_string(), stop);
+    cluster.stop(2);
+    let with_s2 = newest_log(&[cluster.data(2), cluster.data(1)], Quorum::Survivors);
+    for refused in [with_s2, newest_log(&[cluster.data(1)], Quorum::Majority)] {
+        assert!(matches!(refused, Err(NewestLogError::Stopped(directory)) if directory == cluster.data(1)));
+    }
+    assert!(newest_log(&[cluster.data(1)], Quorum::Survivors).is_ok());
+
     fs::remove_file(record).unwrap();
+    start(&mut cluster, 2);
     start(&mut cluster, 1);
+    cluster.elect(&[2, 3]);
     assert_count(&cluster, 1, "1");
 }

@@ -7,6 +7,8 @@ use raftglass_node::node::{Replicated, StateMachine};
 use raftglass_raft::Index;
 use raftglass_test_support::proxy::Proxy;
 use std::fs;
+use std::io::Write as _;
+use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Receiver, channel};
 use std::thread;
@@ -116,7 +118,10 @@ fn replaced_disk_is_bound_to_the_admitting_cluster() {
     let (mut replaced, (log_sender, server_log)) = (settings(2), channel());
     replaced.journal = Journal::new(move |line| _ = log_sender.send(line));
     replaced.create_replacement().expect("the directory is gone");
-    let _second = RunningServer::start(replaced, Database { is_full: false });
+    let second = RunningServer::start(replaced, Database { is_full: false });
+    // A handshake without any packet shows it that its address is right.
+    let mut from_first = TcpStream::connect(&second.address).expect("it listens");
+    writeln!(from_first, "raftglass peer S1 to S2 of S1 S2 in a new cluster").expect("it is connected");
     while !server_log
         .recv_timeout(TIMEOUT)
         .expect("the server is admitted")

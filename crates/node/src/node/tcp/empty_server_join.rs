@@ -13,7 +13,7 @@ use super::event::Event;
 use super::failure::Failure;
 use super::frames::invalid_data;
 use super::identity::Identity;
-use super::member_file::Admission;
+use super::member_file::{Admission, Member};
 use super::membership_reply::{IO_TIMEOUT, MembershipReply, PeerState};
 use super::server_log::Level;
 use super::settings::Settings;
@@ -24,8 +24,8 @@ use raftglass_raft::{Index, ServerId, ServerSet, Term};
 use std::collections::BTreeMap;
 use std::io;
 use std::mem;
-use std::sync::Weak;
 use std::sync::mpsc::SyncSender;
+use std::sync::{Arc, Weak};
 use std::thread;
 use std::time::Duration;
 
@@ -179,6 +179,8 @@ type PeerError = (ServerId, io::Error);
 /// The state of the thread that asks the peers whether this server may join.
 pub(super) struct Newcomer {
     pub(super) settings: Settings,
+    /// Knows the peers that have connected to this server.
+    pub(super) member: Arc<Member>,
     /// A peer that has met this server.
     pub(super) known_to: Option<ServerId>,
     pub(super) is_replacement: bool,
@@ -259,6 +261,14 @@ impl Newcomer {
     /// Has each member that stores admission terms store that of a replacement. Returns the first that fails.
     fn announce(&self, identity: &Identity, admission: &Admission) -> Result<(), PeerError> {
         let Some(term) = admission.abstain_until else { return Ok(()) };
+        // A server at the wrong address could never catch up, but would expel the one at the right address.
+        if let Some(&peer) = self.settings.peers.keys().next()
+            && self.member.met().is_empty()
+        {
+            let advice = "it has not connected to this server. Give it this server's address, or stop this server if the one \
+                          that it replaces is still in use";
+            return Err((peer, io::Error::other(advice)));
+        }
         for &peer in admission.peer_terms.keys() {
             if self.waiter.strong_count() == 0 {
                 return Err((peer, io::Error::other("this server has stopped")));

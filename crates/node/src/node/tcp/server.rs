@@ -251,6 +251,7 @@ impl<S: TextService + 'static> Server<S> {
         let mut wait = Wait::Admission(self.settings.peers.keys().copied().collect());
         let newcomer = Newcomer {
             settings: self.settings.clone(),
+            member: self.member.clone(),
             known_to,
             is_replacement,
             events: self.events.clone(),
