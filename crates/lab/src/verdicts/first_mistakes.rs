@@ -15,12 +15,19 @@ impl Evidence<'_> {
     /// Returns the mistake that explains `failure` by itself, if there is one.
     pub(super) fn first_mistake(&self, failure: &Failure) -> Option<Hint> {
         match failure {
-            Failure::NoAgreement(command) | Failure::NotAt { command, .. } => self
-                .timers_in_seconds(failure)
-                .or_else(|| self.wrong_command(command))
-                .or_else(|| self.unsent_entry(command)),
+            // If the command is applied anywhere, the mistake is in its index.
+            Failure::NoAgreement(command) | Failure::NotAt { command, .. } if !self.is_applied(command) => {
+                self.timers_in_seconds(failure)
+                    .or_else(|| self.wrong_command(command))
+                    .or_else(|| self.unsent_entry(command))
+            }
             _ => self.timers_in_seconds(failure),
         }
+    }
+
+    fn is_applied(&self, command: &str) -> bool {
+        let servers = &self.observations.servers;
+        servers.values().any(|server| server.applied.iter().any(|own| **own == *command.as_bytes()))
     }
 
     /// Checks whether most elections, including the first, follow a wait of a few milliseconds. The timers alone do not
@@ -40,10 +47,6 @@ impl Evidence<'_> {
     /// Finds a server that has applied, at an index of `command`, something that no leader has accepted there.
     fn wrong_command(&self, command: &str) -> Option<Hint> {
         let (proposals, servers) = (&self.observations.proposals, &self.observations.servers);
-        // Then the mistake is in the index.
-        if servers.values().any(|server| server.applied.iter().any(|own| **own == *command.as_bytes())) {
-            return None;
-        }
         let proposal = proposals.iter().find(|proposal| proposal.command == command)?;
         let position = usize::try_from(proposal.index.0.checked_sub(1)?).ok()?;
         let mut candidates = [proposal.leader].into_iter().chain(servers.keys().copied());

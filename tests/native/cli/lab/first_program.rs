@@ -40,6 +40,13 @@ fn an_entry_that_is_never_sent_is_named() {
 
 #[test]
 #[ignore = "needs Python"]
+fn a_wrong_index_is_not_taken_for_an_unsent_entry() {
+    let program = with_bug(r#"["index"] = len(self.log) - 1"#, r#"["index"] = len(self.log)"#);
+    assert_only_hint("BasicAgree", &program, "or at another index");
+}
+
+#[test]
+#[ignore = "needs Python"]
 fn timers_in_seconds_are_named() {
     let expected = " ms: “timer” is in milliseconds, not seconds";
     assert_only_hint("InitialElection", &with_timers("0.25 + 0.25 *", "0.1"), expected);
