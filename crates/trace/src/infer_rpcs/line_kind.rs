@@ -2,7 +2,7 @@
 //!
 //! Every pass over a file asks this module first, so that a program's own lines affect no clock, run or test.
 
-use super::call_fields::{args_of, loss_of, reply_of};
+use super::call_fields::{args_of, kind_of_args, loss_of, reply_of};
 use crate::file_formats::broken_json::Keys;
 use crate::file_formats::json::Json;
 
@@ -30,30 +30,35 @@ pub(crate) enum LineKind<'a> {
 impl<'a> LineKind<'a> {
     pub(crate) fn of(object: &'a Json<'_>) -> LineKind<'a> {
         let has = |name| object.get(name).is_some();
-        // Loggers also use the other names, such as `request`, for IDs and URLs.
-        let has_args = has("args") || matches!(args_of(object), Some(Json::Object(_)));
-        let has_reply = has("reply") || matches!(reply_of(object), Some(Json::Object(_)));
         let is_lost = loss_of(object).is_some() && has("rpc") && (has("n") || has("to") || has("at"));
+        let has_raft_args = || args_of(object).is_some_and(is_raft_request);
+        // Loggers also use the other names, such as `request`, for IDs and HTTP.
+        let is_message =
+            |value| matches!(value, Some(&Json::Object(_))) && (has("at") || is_lost || has_raft_args());
+        let has_args = has("args") || is_message(args_of(object));
+        let has_reply = has("reply") || is_message(reply_of(object));
         let is_complete_call = is_lost || (has_args && has_reply);
         let is_placed = has("t") || has("at");
         let has_field_of_test = has("name") || has("failed");
         match set_field(object, "event") {
             Some(Json::Text(name)) if EVENTS.contains(&&**name) && is_placed => LineKind::Event(name),
             Some(Json::Text(name)) if has("t") && is_optional_event(name, object) => LineKind::Event(name),
-            Some(_) if is_complete_call && has_content(object) => LineKind::Call,
+            Some(event) if event.as_str().is_none() && is_complete_call && has_content(object) => {
+                LineKind::Call
+            }
             Some(event) if event.as_str().is_none() && has("t") && (has("at") || has_field_of_test) => {
                 LineKind::Event("")
             }
             Some(Json::Text(name)) if EVENTS.contains(&&**name) && has_field_of_test => LineKind::Fragment,
-            // Without its reply, a call with an event such as `send` is not the line of a handler.
+            // An event such as `received` repeats a call, often before its reply is filled in.
             Some(_) if has("t") || has_args || has_reply => LineKind::UnknownEvent,
             Some(_) => LineKind::Other,
             // A program that writes all lines from one record type has every field in each.
             None if !has_content(object) && is_late_reply(object) => LineKind::LateReply,
             None if !has_content(object) && set_field(object, "rpc").is_none() => LineKind::Other,
-            None if is_complete_call => LineKind::Call,
+            None if is_lost => LineKind::Call,
             None if !has_args && !has_reply => LineKind::Other,
-            None if is_placed || has("rpc") => LineKind::Call,
+            None if is_placed || has("n") || (is_complete_call && has_raft_args()) => LineKind::Call,
             None => LineKind::Fragment,
         }
     }
@@ -91,7 +96,12 @@ fn is_optional_event(name: &str, object: &Json<'_>) -> bool {
 
 fn is_late_reply(object: &Json<'_>) -> bool {
     let Some(late) = object.get("late").filter(|_| object.get("n").is_some()) else { return false };
-    object.get("t").is_some() || late.as_u64().is_some()
+    object.get("t").is_some() || (late.as_u64().is_some() && object.get("msg").is_none())
+}
+
+/// Returns whether `value` has the fields of one of Raft's requests.
+pub(crate) fn is_raft_request(value: &Json<'_>) -> bool {
+    kind_of_args(value.fields()).is_some()
 }
 
 /// Returns whether `object` has arguments, a reply or a loss that is not [unset](is_unset).

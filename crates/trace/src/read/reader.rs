@@ -17,7 +17,7 @@ use crate::file_formats::json_scan::scan_objects;
 use crate::file_formats::packed_lists::PackedLists;
 use crate::file_formats::plain_text;
 use crate::infer_rpcs::clock::{Clock, time_of};
-use crate::infer_rpcs::line_kind::{LineKind, has_keys_of_trace_line, records, set_field};
+use crate::infer_rpcs::line_kind::{LineKind, has_keys_of_trace_line, is_raft_request, records, set_field};
 use crate::infer_rpcs::time_units::Timestamps;
 use crate::model::{Event, EventKind, LineProblem, Trace, Unread, UnreadableLine, ValueForm};
 use crate::split::groups::Groups;
@@ -55,10 +55,11 @@ pub(super) struct Reader {
     malformed_lines: Vec<UnreadableLine>,
     /// The first line with a time and an `rpc`, but no arguments.
     first_without_args: Option<usize>,
-    /// Numbers of such lines that also have a receiver. In a file without any call, they are its calls.
-    handlers_without_args: Vec<usize>,
-    /// Whether any line is a call, even one that is skipped.
-    has_call_line: bool,
+    /// Numbers of such lines that also have a receiver. In a file without any call, they are its calls. A line with a request
+    /// under another name than `args` comes with its `rpc`, and is a call if that RPC has no other.
+    handlers_without_args: Vec<(usize, Option<String>)>,
+    /// The `rpc` of each call, even of one that is skipped. It is empty for a call without one.
+    called_rpcs: BTreeSet<String>,
     /// Line numbers of the `end` events.
     end_lines: Vec<usize>,
     /// Numbers of the lines that apply a snapshot, or start a server whose snapshots are not recorded.
@@ -163,7 +164,11 @@ impl Reader {
             LineKind::Other => {
                 if set_field(object, "rpc").is_some() {
                     self.first_without_args.get_or_insert(line);
-                    self.handlers_without_args.extend(set_field(object, "at").map(|_| line));
+                    if set_field(object, "at").is_some() {
+                        let has_request = object.fields().iter().any(|field| is_raft_request(&field.value));
+                        self.handlers_without_args
+                            .push((line, has_request.then(|| rpc_of(object).to_owned())));
+                    }
                 }
                 return false;
             }
@@ -173,7 +178,9 @@ impl Reader {
     }
 
     fn read_trace_line(&mut self, object: &Json<'_>, kind: LineKind<'_>, line: usize) {
-        self.has_call_line |= kind == LineKind::Call;
+        if kind == LineKind::Call && !self.called_rpcs.contains(rpc_of(object)) {
+            self.called_rpcs.insert(rpc_of(object).to_owned());
+        }
         let Some(run) = self.runs.number_of(object) else {
             self.trace.skipped.other_runs += 1;
             return;
@@ -307,13 +314,13 @@ impl Reader {
             self.trace.tests.drain(..).flat_map(|test| self.groups.split(test, &mut self.trace.skipped));
         self.trace.tests = groups.collect();
         self.trace.tests.iter_mut().for_each(|test| self.parser.missing_senders.resolve(test));
-        // Without these lines, it would seem that the servers sent no messages.
-        if !self.has_call_line {
-            let lines = self.handlers_without_args.iter();
-            self.malformed_lines
-                .extend(lines.map(|line| UnreadableLine { line: *line, problem: LACKS_ARGS }));
-            self.malformed_lines.sort_unstable_by_key(|malformed| malformed.line);
+        // Without these lines, it would seem that the servers sent no such messages.
+        for (line, rpc) in self.handlers_without_args {
+            if self.called_rpcs.is_empty() || rpc.is_some_and(|rpc| !self.called_rpcs.contains(&rpc)) {
+                self.malformed_lines.push(UnreadableLine { line, problem: LACKS_ARGS });
+            }
         }
+        self.malformed_lines.sort_by_key(|malformed| malformed.line);
         assign_unreadable_lines(&mut self.trace.tests, &self.malformed_lines, &self.end_lines);
         self.parser.reply_indexes.assign(&mut self.trace.tests);
         for test in &mut self.trace.tests {
@@ -342,6 +349,10 @@ impl Reader {
         }
         self.trace
     }
+}
+
+fn rpc_of<'a>(object: &'a Json<'_>) -> &'a str {
+    object.get("rpc").and_then(Json::as_str).unwrap_or_default()
 }
 
 /// Returns whether `object` may be a trace line or a log line. Any other object is searched for such lines.

@@ -7,7 +7,7 @@ use std::io::Read;
 use std::path::Path;
 
 /// Lines of JSON loggers, with keys that the format has too, and times from several clocks.
-const OWN_LINES: [&str; 12] = [
+const OWN_LINES: [&str; 18] = [
     r#"{"time":"2027-01-15T08:00:00.301301Z","level":"debug","msg":"sent","rpc":"AppendEntries","peer":3}"#,
     r#"{"ts":1800000000,"rpc":"AppendEntries"}"#,
     r#"{"t":1800000000,"rpc":"RequestVote","from":1,"to":"server-2-1","n":1,"term":9}"#,
@@ -19,6 +19,12 @@ const OWN_LINES: [&str; 12] = [
     r#"{"t":1800000000000,"event":null,"rpc":"","at":0,"args":null,"reply":null,"msg":"hello"}"#,
     r#"{"level":"info","event":"start","name":"raft"}"#,
     r#"{"t":5,"event":"snapshot","msg":"not yet"}"#,
+    r#"{"level":"info","message":"http","request":{"method":"PUT"},"response":{"status":200}}"#,
+    r#"{"t":"2027-01-15T08:00:00.301Z","lvl":"info","msg":"http","req":{"method":"GET"}}"#,
+    r#"{"time":"2027-01-15T08:00:00Z","msg":"stats","n":100,"late":3}"#,
+    r#"{"time":"2027-01-15T08:00:00Z","msg":"Put","args":{"Key":"a"},"reply":{"Err":"OK"}}"#,
+    r#"DEBUG got {"rpc":"RequestVote","args":{"term":1}}"#,
+    r#"{"t":7,"at":2,"event":"received","rpc":"RequestVote","args":{"term":1,"candidateId":1},"reply":null}"#,
     "{'t': 5, 'rpc': 'AppendEntries', 'at': 1}",
 ];
 /// An own line that resembles the line of a handler, so that it counts in a file without any call.
@@ -79,14 +85,13 @@ fn second_vote() -> TraceBuilder {
 }
 
 #[test]
-fn a_line_with_arguments_and_a_reply_is_a_call_whatever_else_it_has() {
+fn a_line_with_arguments_and_a_reply_is_a_call_despite_its_unused_fields() {
     let text = second_vote().text;
     let expected = judged(&text);
     assert!(expected.0.is_some());
     for fields in [
         r#""event":"""#,
         r#""event":null"#,
-        r#""event":"rpc""#,
         r#""event":0"#,
         r#""late":0,"lost":"","from":"","instance":null"#,
     ] {
@@ -121,4 +126,14 @@ fn calls_without_arguments_are_not_taken_for_a_test_without_messages() {
         Trace::read(only_calls.as_bytes()),
         Err(Unreadable::Line(UnreadableLine { line: 1, problem }))
     );
+}
+
+#[test]
+fn an_rpc_whose_calls_all_lack_arguments_is_not_skipped_beside_another() {
+    let mut lines = TraceBuilder::elected("one RPC has other names");
+    let args = r#"{"Term":1,"LeaderId":0,"PrevLogIndex":0,"PrevLogTerm":0,"Entries":[],"LeaderCommit":0}"#;
+    lines.line(&format!(r#""at":2,"rpc":"Append","params":{args},"result":{{"Term":1,"Success":false}}"#));
+    lines.end(false);
+    let test = &Trace::read(lines.text.as_bytes()).expect("a trace").tests[0];
+    assert_eq!(test.outcome(&test.judge()), TestOutcome::NotJudged);
 }
