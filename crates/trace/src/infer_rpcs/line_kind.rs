@@ -58,7 +58,9 @@ impl<'a> LineKind<'a> {
             None if !has_content(object) && set_field(object, "rpc").is_none() => LineKind::Other,
             None if is_lost => LineKind::Call,
             None if !has_args && !has_reply => LineKind::Other,
-            None if is_placed || has("n") || (is_complete_call && has_raft_args()) => LineKind::Call,
+            None if is_placed || (has("n") && has("rpc")) || (is_complete_call && has_raft_args()) => {
+                LineKind::Call
+            }
             None => LineKind::Fragment,
         }
     }
