@@ -33,7 +33,7 @@ export const CLI_FEATURES = [
     prepare: (seconds) => ({ args: "run run.raft", files: { "run.raft": inputs.busyRun(seconds) }, prints: /\bok\b/ }),
   },
   {
-    name: "`run`, retries of 65 kB until the limit",
+    name: "`run`, retries of a 65 kB command up to the size limit",
     sizes: [100_000],
     prepare: () => ({ args: "run run.raft", files: { "run.raft": inputs.RETRIES }, prints: /MiB/ }),
   },
@@ -45,7 +45,7 @@ export const CLI_FEATURES = [
     sizes: [1_000, 10_000],
     prepare: (runs) => ({ args: `search --ask 'elect S1; crash S1; wait until leader within 300ms' --runs ${runs}`, prints: /runs/ }),
   },
-  { name: "`picture`, virtual seconds", sizes: [1, 10], prepare: (seconds) => draw("", inputs.busyRun(seconds)) },
+  { name: "`picture`, s of virtual time", sizes: [1, 10], prepare: (seconds) => draw("", inputs.busyRun(seconds)) },
   { name: "`picture`, bytes per value", sizes: [20, 20_000], prepare: (bytes) => draw("", inputs.writes(bytes)) },
   { name: "`picture --still`, virtual seconds", sizes: [60, 600], prepare: (seconds) => draw(" --still", inputs.busyRun(seconds)) },
   {
@@ -78,12 +78,12 @@ export const CLI_FEATURES = [
   },
   { name: "`result`, students of a challenge", sizes: [300, 3_000], prepare: (students) => grade("elect-s3", inputs.challengeCodes(students)) },
   {
-    name: "`result`, students of 10 questions",
+    name: "`result`, students with 10 questions each",
     sizes: [300, 3_000],
     prepare: (students) => grade("'practice=*10'", inputs.practiceCodes(students)),
   },
   {
-    name: "`result`, students of another task",
+    name: "`result`, codes for the wrong task",
     sizes: [300, 3_000],
     prepare: (students) => ({ ...grade("'practice=*5'", inputs.practiceCodes(students)), prints: /^Student 0,.*is 10, not 5/m }),
   },

@@ -176,7 +176,7 @@ export const PAGE_FEATURES = [
     },
   },
   {
-    name: "lengthen it, virtual seconds shown",
+    name: "change an animation's range, s of virtual time",
     sizes: [1, 10],
     prepare: (seconds) => async (page, url) => {
       await shareRun(page, url, 60);
@@ -253,8 +253,8 @@ export const PAGE_FEATURES = [
     },
   },
   { name: "grade, students of a challenge", sizes: STUDENTS, prepare: (students) => gradeScene("challenge=elect-s3", inputs.challengeCodes(students)) },
-  { name: "grade, students of 10 questions", sizes: STUDENTS, prepare: (students) => gradeScene("practice=*10", inputs.practiceCodes(students)) },
-  { name: "grade, students of another task", sizes: STUDENTS, prepare: (students) => gradeScene("practice=*5", inputs.practiceCodes(students)) },
+  { name: "grade, students with 10 questions each", sizes: STUDENTS, prepare: (students) => gradeScene("practice=*10", inputs.practiceCodes(students)) },
+  { name: "grade, codes for the wrong task", sizes: STUDENTS, prepare: (students) => gradeScene("practice=*5", inputs.practiceCodes(students)) },
 ];
 
 /**

@@ -134,9 +134,9 @@ fn compare_in_memory(rounds: usize) -> io::Result<()> {
 
 fn compare_on_files(rounds: usize) -> io::Result<()> {
     println!(
-        "\nOn files, all three servers share one disk. The baseline is one loop for each server's log, which appends 128 bytes and\n\
+        "\nNext, the logs are files on one shared disk. The baseline is one loop for each server's log, which appends 128 bytes and\n\
          calls `fdatasync`. Its three loops run at once, and three flushes count as one command.\n\
-         A real service runs the rows with TCP peers, here on the loopback interface."
+         The rows with TCP peers are closest to a real service, although they use the loopback interface."
     );
     report::print_header("writer", "× baseline");
     for clients in CLIENTS {

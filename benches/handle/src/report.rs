@@ -10,8 +10,8 @@ Three servers run in one process. Each client is a tokio task that sends one com
 
 * Both libraries get the same clients, on one thread, and the same state machine. They keep their whole log in memory, and
   pass messages without serialization. They are built with `opt-level = 3`, fat LTO and one codegen unit.
-* The handle has its default configuration, and one thread for each server. A `MemoryDisk` needs no thread, which speeds up
-  only clusters in memory: every other disk has one.
+* The handle has its default configuration, and one thread for each server. Its `MemoryDisk` needs no thread. Every other
+  disk needs one, so this advantage applies only to clusters in memory.
 * openraft 0.10.2 runs all servers on one tokio runtime with one or two threads, or, like the handle, each on a runtime with
   one thread. Its store needs no thread. It pipelines up to 1,024 entries per message, takes no snapshots, and has its logging
   compiled out.

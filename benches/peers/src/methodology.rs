@@ -14,9 +14,9 @@ handles all pending messages, then writes, syncs, sends and applies in the order
 * Logs are in each library's own in-memory storage, and a simulated disk copies each entry's bytes before its sync.
 * A run fails unless each batch is durable on a majority, and all servers apply the proposed bytes in order.
 * The loop has little overhead: it skips servers without input, and its buffers stay in the CPU cache.
-* Each library is used in its fastest way. Raftglass: `propose_all`, and one sync for all writes of a turn. raft: one
-  MsgPropose per batch, `batch_append` and `skip_bcast_commit` on, and one Ready per turn. raft-io: one command at a
-  time, with a sync after each step that writes.
+* Each library is used in its fastest way. Raftglass uses `propose_all`, and one sync for all writes of a turn. raft uses
+  one MsgPropose per batch and one Ready per turn, with `batch_append` and `skip_bcast_commit` on. raft-io takes one
+  command at a time, and syncs after each step that writes.
 * Time is the thread's CPU time for 65,536 commits in a new cluster. The libraries alternate, for {rounds} rounds per row.
   Allocations are counted in a separate run."
     );

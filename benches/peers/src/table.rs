@@ -73,7 +73,7 @@ pub fn print_shortfalls(measurements: &[Measurement]) {
 /// Prints the messages, syncs and allocations per commit.
 pub fn print_costs(measurements: &[Measurement]) {
     let names = Library::ALL.map(Library::name).join(", ");
-    println!("\nCost per commit, summed over three servers, in the order {names}.\n");
+    println!("\nCost per commit, summed over three servers. Each cell lists {names}.\n");
     print_header(&["servers", "batch", "bytes", "messages", "syncs", "allocations", "allocated bytes"]);
     for measurement in measurements.iter().filter(|measurement| measurement.case.servers == 3) {
         let per_library = |show: fn(&Counts) -> String| measurement.counts.each_ref().map(show).join(", ");
