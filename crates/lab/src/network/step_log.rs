@@ -1,5 +1,10 @@
 //! Records the events that the servers are given and their answers, and writes them as the `step` lines of a
 //! trace.
+//!
+//! The `step` lines follow the test's `end` line, in order. Each has `t`, `at`, and the event, the answer and the debug
+//! output in the strings `given`, `answer` and `printed`. It repeats the answer's `term`, `leader` and `timer` (in
+//! microseconds), if present. A `steps-end` line marks the time at which recording stopped. The player uses steps only
+//! in tests with one group, and takes the lab's verdict and story from the field `report` of the `end` line.
 
 use super::trace::TRACE_EPOCH;
 use crate::model::servers::Exchange;

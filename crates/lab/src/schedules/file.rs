@@ -1,4 +1,16 @@
-//! The file format of a schedule: a header, and one step a line. `docs/reference/lab-tests.md` describes it.
+//! The file format of a schedule.
+//!
+//! After a header such as `schedule servers 3 seed 337405`, each line has a step number and an [`Action`]:
+//!
+//! | Action | Meaning |
+//! |---|---|
+//! | `timer S1` | Fires the timer of S1 until S1 acts. |
+//! | `command S1` | Gives S1 a command if it is leader. |
+//! | `restart S1` | Crashes and restarts S1. |
+//! | `request 4 S2` | Delivers the first request that step 4 sent to S2. `request 4 S2 1` delivers the second. |
+//! | `reply 5` | Delivers the reply to the request that step 5 delivered. |
+//! | `connect S1 S3` | Runs this majority until it applies a new command. Earlier messages stay in flight. |
+//! | `catch-up S1 S3` | Runs this majority without a command, until its servers have applied what their leader has. |
 
 use super::step::{Action, Address, Schedule, Step};
 use raftglass_raft::{ServerId, ServerSet};
