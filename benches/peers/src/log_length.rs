@@ -18,7 +18,7 @@ const REPEATS: usize = 5;
 pub fn print(rounds: usize) {
     eprintln!("logs of 1,000 to 1,000,000 entries …");
     println!(
-        "\nThe next table shows how Raftglass depends on the length of its log: {SERVERS} servers, one command of {COMMAND_BYTES} bytes at \
+        "\nRaftglass with logs of different lengths: {SERVERS} servers, one command of {COMMAND_BYTES} bytes at \
          a time.\nEach sample is {COMMITS} commits in a copy of a warm cluster, so only the ratios are comparable.\n"
     );
     let clusters = LENGTHS.map(cluster_with_log);
