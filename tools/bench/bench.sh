@@ -84,19 +84,23 @@ build_handle() {
 # bench_service [ROUNDS]
 bench_service() {
   build_service
-  say "Measuring the example service: a minute and a half."
+  say "Measuring the example service beside etcd: about 2 minutes."
   measure_service "$@"
 }
 
 build_service() {
-  need_rust && need_node
-  say "Building the example service: about a minute the first time."
+  need_rust && need_etcd
+  say "Building the example service and its clients: about 3 minutes the first time."
   cargo build --quiet --release --locked --example kv_server ||
     give_up "The example service could not be built; cargo's message is above."
+  cargo build --quiet --release --locked --example service --manifest-path benches/service/Cargo.toml --target-dir "$(peers_folder)" ||
+    give_up "benches/service could not be built; cargo's message is above."
 }
 
+# measure_service [ROUNDS]: keeps the data in the build directory, because the temporary directory may be in memory.
 measure_service() {
-  node tools/bench/bench-service.mjs "$(target_folder)/release/examples/kv_server" "$(target_folder)/bench-service" "$@"
+  "$(peers_folder)/release/examples/service" "$(target_folder)/bench-service" "$(target_folder)/release/examples/kv_server" \
+    ${1+--rounds} "$@"
 }
 
 # bench_sim [ROUNDS]

@@ -27,7 +27,7 @@ cached_tool() {
 # The version that a program on the PATH calls its own, or nothing.
 version_of() {
   has "$1" || return 0
-  env -u NO_COLOR "$1" --version 2>/dev/null | sed -n '1{s/ version / /;s/^[^ ]* \([0-9][0-9.]*\).*/\1/p;}'
+  env -u NO_COLOR "$1" --version 2>/dev/null | sed -n '1{s/ version / /;s/ Version: / /;s/^[^ ]* \([0-9][0-9.]*\).*/\1/p;}'
 }
 
 # download_tool NAME VERSION PROGRAM: installs a tool in the cache, from its release or else from conda-forge.
