@@ -90,29 +90,27 @@ fn all_links_resolve() {
 }
 
 #[test]
-fn the_readme_has_the_measured_figures() {
-    let speed = include_str!("../../docs/reference/speed.md");
+fn the_readme_s_comparisons_follow_from_the_measurements() {
+    let (readme, speed) = (include_str!("../../README.md"), include_str!("../../docs/reference/speed.md"));
+    let ratio = |row: &str, from_the_end: usize| -> f64 {
+        row.rsplit('|').nth(from_the_end).expect("a cell").trim().parse().expect("a number")
+    };
+
+    assert!(readme.contains("the core is faster than TiKV's raft-rs"));
     let (_, table) = speed.split_once("| × raft 0.7 | × raft-io 1.0 |\n").expect("the table of commits");
     let rows = table.lines().skip(1).take_while(|line| line.starts_with('|'));
-    let cells: Vec<Vec<&str>> = rows.map(|row| row.split('|').map(str::trim).collect()).collect();
-    let range = |from_the_end: usize| {
-        let value = |row: &Vec<&str>| row[row.len() - from_the_end].parse::<f64>().expect("a number");
-        let values = || cells.iter().map(value);
-        format!("{:.1} to {:.1} times", values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max))
-    };
-    let readme = include_str!("../../README.md").split_whitespace().collect::<Vec<_>>().join(" ");
-    let stated = format!("{} as many commands per second as the crate `raft`", range(3));
-    assert!(readme.contains(&stated), "README.md does not say “{stated}”");
+    let lowest = rows.map(|row| ratio(row, 2)).reduce(f64::min).expect("a row");
+    assert!(lowest > 1.0, "the core has {lowest} times the rate of raft-rs");
 
-    // Each ratio is that to openraft's fastest setting.
-    let [one, some, many] = [1, 64, 4096].map(|clients| {
+    assert!(readme.contains("a `Handle` is about as fast as openraft"));
+    for clients in [1, 64, 4096] {
         let rows = speed.lines().filter(|line| line.starts_with(&format!("| {clients} | openraft")));
-        let ratios =
-            rows.map(|row| row.rsplit('|').nth(1).expect("a cell").trim().parse().expect("a number"));
-        ratios.fold(f64::MAX, f64::min)
-    });
-    let stated = format!("{one:.1}, {some:.1} and {many:.1} times as many commands per second as openraft");
-    assert!(readme.contains(&stated), "README.md does not say “{stated}”");
+        let to_fastest = rows.map(|row| ratio(row, 1)).reduce(f64::min).expect("a row");
+        assert!(
+            (0.9..1.5).contains(&to_fastest),
+            "{to_fastest} times openraft's rate with {clients} clients"
+        );
+    }
 }
 
 #[test]
