@@ -18,14 +18,13 @@ const ESCAPED_NO_OP: &str = r"\x6eo-op";
 /// Length of `\xHH`, the longest text for one byte.
 const ESCAPE_BYTES: usize = 4;
 
-const HEX_DIGITS: &[u8; 16] = b"0123456789abcdef";
+pub(super) const HEX_DIGITS: &[u8; 16] = b"0123456789abcdef";
 
-/// Appends the escaped payload to `text`.
-pub(super) fn write_payload(payload: &Payload, text: &mut String) {
+/// Appends the escaped payload, which is valid UTF-8, to `text`.
+pub(super) fn write_payload(payload: &Payload, text: &mut Vec<u8>) {
     match payload {
-        Payload::Noop => text.push_str(NO_OP),
-        // The result of `escape` is always valid UTF-8.
-        Payload::Command(command) => text.push_str(str::from_utf8(&escape(command)).unwrap_or_default()),
+        Payload::Noop => text.extend_from_slice(NO_OP.as_bytes()),
+        Payload::Command(command) => escape(command, text),
     }
 }
 
@@ -35,14 +34,18 @@ pub(super) fn parse_payload(text: &str) -> Option<Payload> {
         return Some(Payload::Noop);
     }
     let command = unescape(text);
-    (escape(&command) == text.as_bytes()).then(|| Payload::Command(command.into()))
+    let mut escaped = Vec::new();
+    escape(&command, &mut escaped);
+    (escaped == text.as_bytes()).then(|| Payload::Command(command.into()))
 }
 
-fn escape(command: &[u8]) -> Vec<u8> {
+fn escape(command: &[u8], buffer: &mut Vec<u8>) {
     if command == NO_OP.as_bytes() {
-        return ESCAPED_NO_OP.into();
+        return buffer.extend_from_slice(ESCAPED_NO_OP.as_bytes());
     }
-    let mut text = vec![0; command.len() * ESCAPE_BYTES];
+    let start = buffer.len();
+    buffer.resize(start + command.len() * ESCAPE_BYTES, 0);
+    let text = &mut buffer[start..];
     let (mut read, mut written) = (0, 0);
     while let Some(&byte) = command.get(read) {
         if let Some(length) = visible_multibyte_length(&command[read..]) {
@@ -56,8 +59,7 @@ fn escape(command: &[u8]) -> Vec<u8> {
             written += length;
         }
     }
-    text.truncate(written);
-    text
+    buffer.truncate(start + written);
 }
 
 /// Returns the text for a byte that is not part of a visible multibyte character: a buffer, and the length used.

@@ -1,8 +1,9 @@
 //! The text line of a log entry, and line checksums.
 
-use super::escape::{parse_payload, write_payload};
+use super::escape::{HEX_DIGITS, parse_payload, write_payload};
+use core::fmt::NumBuffer;
 use raftglass_raft::{Entry, EntryId, Index, Term};
-use std::fmt::{self, Write as _};
+use std::fmt;
 use xxhash_rust::xxh64::xxh64;
 
 /// A line checksum: the low 32 bits of xxh64, written as `#` and eight hexadecimal digits.
@@ -18,8 +19,20 @@ impl Checksum {
 
     /// Returns the checksum of `text`, seeded with this checksum.
     pub(super) fn chain(self, text: &str) -> Checksum {
+        self.chain_bytes(text.as_bytes())
+    }
+
+    fn chain_bytes(self, text: &[u8]) -> Checksum {
         // All bits of xxh64 are equally well mixed, so truncating is safe.
-        Checksum(xxh64(text.as_bytes(), u64::from(self.0)) as u32)
+        Checksum(xxh64(text, u64::from(self.0)) as u32)
+    }
+
+    fn to_text(self) -> [u8; Checksum::LENGTH] {
+        let mut text = [b'#'; Checksum::LENGTH];
+        for (position, digit) in text[1..].iter_mut().rev().enumerate() {
+            *digit = HEX_DIGITS[(self.0 >> (4 * position)) as usize & 0xf];
+        }
+        text
     }
 
     /// Splits a stored line into its text and its trailing checksum, without verifying it. Returns `None` if
@@ -35,19 +48,28 @@ impl Checksum {
 
 impl fmt::Display for Checksum {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "#{:08x}", self.0)
+        f.write_str(str::from_utf8(&self.to_text()).unwrap_or_default())
     }
 }
 
-/// Formats a log entry as a stored line: index, term, payload, and a checksum chained to `previous`, that of
-/// the line before. Returns the line and its checksum.
-pub(super) fn entry_line(index: Index, entry: &Entry, previous: Checksum) -> (String, Checksum) {
-    let mut line = format!("{index} {} ", entry.term);
-    write_payload(&entry.payload, &mut line);
-    let sum = previous.chain(&line);
-    // Writing to a string does not fail.
-    let _ = write!(line, " {sum}");
-    (line, sum)
+/// Appends a log entry's line to `text`, without a newline: index, term, payload, and a checksum chained to
+/// `previous`, that of the line before. Returns the line's checksum. The line is valid UTF-8.
+pub(super) fn write_entry_line(
+    index: Index,
+    entry: &Entry,
+    previous: Checksum,
+    text: &mut Vec<u8>,
+) -> Checksum {
+    let start = text.len();
+    for number in [index.0, entry.term.0] {
+        text.extend_from_slice(number.format_into(&mut NumBuffer::new()).as_bytes());
+        text.push(b' ');
+    }
+    write_payload(&entry.payload, text);
+    let sum = previous.chain_bytes(&text[start..]);
+    text.push(b' ');
+    text.extend_from_slice(&sum.to_text());
+    sum
 }
 
 /// A parsed entry line, whose checksum has not been verified yet.

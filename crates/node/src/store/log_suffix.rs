@@ -2,7 +2,7 @@
 //! that are already stored.
 
 use super::key::{block_after, block_before, block_key, block_of};
-use super::log_line::{Checksum, LogLine, entry_line};
+use super::log_line::{Checksum, LogLine, write_entry_line};
 use super::state::State;
 use super::storage::Storage;
 use raftglass_raft::{EntryId, Index, Log};
@@ -56,10 +56,11 @@ impl LogSuffix {
 
     /// Encodes and appends the entries from index `from` on.
     fn append_entries(&mut self, log: &Log, from: Index) {
+        let mut line = Vec::new();
         for (index, entry) in log.iter_from(from) {
-            let (line, sum) = entry_line(index, entry, self.sum);
-            self.push(&line);
-            self.sum = sum;
+            line.clear();
+            self.sum = write_entry_line(index, entry, self.sum, &mut line);
+            self.push(str::from_utf8(&line).unwrap_or_default());
         }
     }
 

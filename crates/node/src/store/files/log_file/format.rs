@@ -3,7 +3,7 @@
 use super::torn_write::is_torn_write;
 use crate::store::corruption::{Corruption, Expected, FoundContent};
 use crate::store::key::LOG;
-use crate::store::log_line::{Checksum, LogLine, entry_line, parse_canonical_u64};
+use crate::store::log_line::{Checksum, LogLine, parse_canonical_u64, write_entry_line};
 use crate::store::state::{parse_entry, parse_vote};
 use raftglass_raft::{Durable, DurableId, Entry, EntryId, Index, Log, ServerId, Term, Write};
 use std::io::{self, BufRead};
@@ -49,20 +49,21 @@ impl End {
     }
 }
 
+/// Initial size of the buffer for a write, which holds a few small commands without growing.
+const MIN_BUFFER_BYTES: usize = 1024;
+
 /// Encodes a write, with its entries from index `from` on, as lines to append to a log file that ends at byte
 /// `offset` with checksum `sum`. Returns the text and the file's new end.
-pub(super) fn encode_write(write: &Write, from: Index, End { offset, mut sum }: End) -> (String, End) {
-    let mut text = String::new();
+pub(super) fn encode_write(write: &Write, from: Index, End { offset, mut sum }: End) -> (Vec<u8>, End) {
+    let mut text = Vec::with_capacity(MIN_BUFFER_BYTES);
     for (index, entry) in write.log.iter_from(from) {
-        let (line, next) = entry_line(index, entry, sum);
-        text.push_str(&line);
-        text.push('\n');
-        sum = next;
+        sum = write_entry_line(index, entry, sum, &mut text);
+        text.push(b'\n');
     }
     let vote = write.vote.map_or("none".into(), |vote| vote.to_string());
     let state = format!("term {} vote {vote} last {} from {offset}", write.term, write.log.last());
     sum = sum.chain(&state);
-    text.push_str(&format!("{state} {sum}\n"));
+    text.extend_from_slice(format!("{state} {sum}\n").as_bytes());
     let offset = offset + text.len() as u64;
     (text, End { offset, sum })
 }
