@@ -3,18 +3,20 @@
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
 
-/// The allocations of one thread, in bytes.
+/// The allocations of one thread.
 #[derive(Clone, Copy)]
 pub struct Usage {
-    /// Sum of all allocations.
+    /// Number of allocations.
+    pub count: usize,
+    /// Sum of all allocations in bytes.
     pub total: usize,
-    /// Largest amount that was in use at one time.
+    /// Largest number of bytes that were in use at one time.
     pub peak: usize,
     in_use: usize,
 }
 
 impl Usage {
-    const NONE: Usage = Usage { total: 0, peak: 0, in_use: 0 };
+    const NONE: Usage = Usage { count: 0, total: 0, peak: 0, in_use: 0 };
 }
 
 thread_local! {
@@ -34,9 +36,9 @@ struct CountingAllocator;
 // SAFETY: every call is forwarded unchanged to the system allocator.
 unsafe impl GlobalAlloc for CountingAllocator {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        let Usage { total, peak, in_use } = USAGE.get();
+        let Usage { count, total, peak, in_use } = USAGE.get();
         let in_use = in_use + layout.size();
-        USAGE.set(Usage { total: total + layout.size(), peak: peak.max(in_use), in_use });
+        USAGE.set(Usage { count: count + 1, total: total + layout.size(), peak: peak.max(in_use), in_use });
         // SAFETY: the caller upholds the contract of `alloc`.
         unsafe { System.alloc(layout) }
     }

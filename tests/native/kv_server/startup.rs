@@ -74,7 +74,8 @@ fn recovers_after_kill_but_rejects_corrupt_log() {
     assert_eq!(x, "80");
     server.kill();
     let file = single.data().join("log");
-    let intact = fs::read(&file).unwrap();
+    let mut intact = fs::read(&file).unwrap();
+    intact.retain(|byte| *byte != 0);
     let mut flipped = intact.clone();
     flipped[intact.len() / 2] ^= 1;
     fs::write(&file, flipped).unwrap();

@@ -22,7 +22,8 @@ const HAS_DISK: &str = "it already has a disk. Use `FileDisk::open` to restart i
 /// directory, which is locked while it runs.
 ///
 /// The file is text, in which an unprintable byte takes four, so binary commands grow up to fourfold on disk. The
-/// whole log also stays in memory, where commands keep their size.
+/// whole log also stays in memory, where commands keep their size. Until the server stops, up to 64 KiB of zeros follow
+/// the text, which make flushes faster.
 ///
 /// Use [`create`](FileDisk::create) at a server's first start, and [`open`](FileDisk::open) ever after. Let the
 /// operator say which it is. Never fall back from `open` to `create`: after a wrong path or an unmounted disk, the

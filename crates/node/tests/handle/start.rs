@@ -236,6 +236,21 @@ fn takeover_refuses_a_command_that_it_could_not_replicate() {
 }
 
 #[test]
+fn stop_kill_and_drop_remove_the_padding_of_the_log() {
+    let ends: [fn(Handle<List>); 3] =
+        [|server| _ = server.stop().wait(), |server| _ = server.kill().wait(), drop];
+    for end in ends {
+        let directory = empty_directory("padding");
+        let last_byte = || fs::read(directory.join("log")).unwrap().pop();
+        let server = single(FileDisk::create(&directory));
+        server.propose("x").wait().unwrap();
+        assert_eq!(last_byte(), Some(0));
+        end(server);
+        assert_eq!(last_byte(), Some(b'\n'));
+    }
+}
+
+#[test]
 fn start_keeps_copies_of_the_log() {
     let directory = empty_directory("copies");
     single(FileDisk::create(&directory)).propose("x").wait().unwrap();

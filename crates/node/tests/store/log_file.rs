@@ -26,7 +26,21 @@ fn perform_write(directory: &SimulatedDirectory, write: &Write) -> Result<(), St
 /// Creates a log file with `writes` random writes. Also returns the initial state and the state after each
 /// write.
 fn log_with_writes(seed: u64, writes: usize) -> (History, SimulatedDirectory, Vec<Durable>) {
-    let (mut history, directory) = (History::new(seed), SimulatedDirectory::default());
+    log_in(SimulatedDirectory::default(), seed, writes)
+}
+
+/// Like `log_with_writes`, but half of the seeds, even and odd ones, give a padded file.
+fn maybe_padded_log(seed: u64, writes: usize) -> (History, SimulatedDirectory, Vec<Durable>) {
+    let directory = if seed % 4 < 2 { SimulatedDirectory::default() } else { SimulatedDirectory::padding() };
+    log_in(directory, seed, writes)
+}
+
+fn log_in(
+    directory: SimulatedDirectory,
+    seed: u64,
+    writes: usize,
+) -> (History, SimulatedDirectory, Vec<Durable>) {
+    let mut history = History::new(seed);
     let (mut file, mut states) = (open(&directory), vec![Durable::default()]);
     for _ in 0..writes {
         let write = history.next_write();
@@ -83,13 +97,36 @@ fn check_crash_points(write: &Write, old: &Durable, directory: &SimulatedDirecto
 #[test]
 fn a_crash_in_a_write_leaves_the_old_state_or_the_new_one() {
     for seed in 0..30 {
-        let (mut history, directory, states) = log_with_writes(seed, seed as usize % 9);
-        assert_eq!(recovered(&directory), *states.last().unwrap());
+        let (mut history, directory, states) = maybe_padded_log(seed, seed as usize % 9);
+        assert_eq!(recovered(&directory.after_kill()), *states.last().unwrap());
         let write = history.next_write();
         let operations = check_crash_points(&write, &history.disk, &directory);
         // Opening takes five operations: flush, truncate, flush, directory flush and header. Writing takes
         // two: append and flush. A failure of the header update after that is ignored.
         assert!(states.len() == 1 || operations == 7, "{operations} operations");
+    }
+}
+
+/// Opening removes the padding, so only a later write can replace some of it.
+#[test]
+fn a_crash_in_a_write_into_the_padding_leaves_the_old_state_or_the_new_one() {
+    for (seed, operations) in (0..10).flat_map(|seed| [(seed, 0), (seed, 1), (seed, 2)]) {
+        let (mut history, directory, _) = log_in(SimulatedDirectory::padding(), seed, 1);
+        let (mut file, first) = (open(&directory), history.next_write());
+        file.write(&first).unwrap();
+        history.disk.complete(&first);
+        let (old, write) = (history.disk.clone(), history.next_write());
+        history.disk.complete(&write);
+        directory.fail_after(operations, ErrorKind::Other);
+        let finished = file.write(&write).is_ok();
+        for crashed in directory.after_power_loss().into_iter().chain([directory.after_kill()]) {
+            let found = recovered(&crashed);
+            assert!(
+                found == history.disk || found == old && !finished,
+                "seed {seed}, {operations} operations"
+            );
+            assert!(crashed.after_power_loss().iter().all(|crashed| recovered(crashed) == found));
+        }
     }
 }
 
@@ -277,7 +314,7 @@ fn nothing_is_written_after_an_error() {
 #[test]
 fn a_write_that_has_failed_is_never_read_again() {
     for seed in 0..12 {
-        let (mut history, directory, _) = log_with_writes(seed, 4);
+        let (mut history, directory, _) = maybe_padded_log(seed, 4);
         let mut file = open(&directory);
         let write = history.next_write();
         // Fail either the append or its flush.
@@ -296,7 +333,7 @@ fn a_write_that_has_failed_is_never_read_again() {
 #[test]
 fn ignores_data_that_is_only_in_the_page_cache() {
     for seed in 0..12 {
-        let (mut history, directory, _) = log_with_writes(seed, 4);
+        let (mut history, directory, _) = maybe_padded_log(seed, 4);
         directory.enable_cache_eviction();
         let mut file = open(&directory);
         directory.fail_after(1, ErrorKind::StorageFull);

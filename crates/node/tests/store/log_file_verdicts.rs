@@ -1,4 +1,5 @@
-//! Tests that a torn or damaged log file gets the verdict that it got in version 0.8.0, however it is read.
+//! Tests that a torn or damaged log file gets the verdict that it got in version 0.8.0, however it is read. Only
+//! zeros at the end of a file are judged more strictly.
 
 use super::simulated_directory::SimulatedDirectory;
 use raftglass_node::store::{Corruption, Directory, LogFile, OpenError};
@@ -8,7 +9,7 @@ use rand_pcg::rand_core::Rng;
 use std::io::{self, BufRead, BufReader, Cursor, ErrorKind, Read};
 use xxhash_rust::xxh64::Xxh64;
 
-const SECTOR_BYTES: usize = 512;
+pub const SECTOR_BYTES: usize = 512;
 
 /// A directory whose streams deliver a few bytes at a time.
 struct Streaming {
@@ -137,7 +138,7 @@ fn damage(bytes: &mut Vec<u8>, random: &mut Pcg32) {
     }
 }
 
-fn directory_with(log: &[u8]) -> SimulatedDirectory {
+pub fn directory_with(log: &[u8]) -> SimulatedDirectory {
     let mut directory = SimulatedDirectory::default();
     let written = directory.write("log", log).unwrap();
     directory.flush(written).unwrap();
@@ -188,7 +189,8 @@ fn verdicts_on_truncated_files_are_unchanged() {
     );
 }
 
-/// The expected values come from the parser of 0.8.0.
+/// The expected values for files that do not end with a zero come from the parser of 0.8.0. That accepted 1,267 of the
+/// others, because it took any zeros at the end for a torn write.
 #[test]
 fn verdicts_on_damaged_files_are_unchanged() {
     let mut random = Pcg32::new(2, 1);
@@ -199,7 +201,9 @@ fn verdicts_on_damaged_files_are_unchanged() {
         }
         bytes
     });
-    assert_eq!(summarize(files), (1971, 8029, 5_021_698_976_426_749_774));
+    let (padded, others): (Vec<_>, Vec<_>) = files.partition(|bytes| bytes.ends_with(&[0]));
+    assert_eq!(summarize(others.into_iter()), (704, 6144, 70_527_992_646_160_119));
+    assert_eq!(summarize(padded.into_iter()), (981, 2171, 6_487_157_895_771_656_157));
 }
 
 /// Taking the error for the end of the file would truncate acknowledged writes.

@@ -9,16 +9,16 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// A temporary directory path for one test. The directory is removed if the test passes.
-struct TestDir(PathBuf);
+pub struct TestDir(pub PathBuf);
 
 impl TestDir {
-    fn new(test: &str) -> TestDir {
+    pub fn new(test: &str) -> TestDir {
         let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("store-{test}"));
         let _ = fs::remove_dir_all(&path);
         TestDir(path)
     }
 
-    fn file(&self, name: &str) -> PathBuf {
+    pub fn file(&self, name: &str) -> PathBuf {
         self.0.join(name)
     }
 

@@ -8,12 +8,20 @@ use std::io::{self, ErrorKind};
 use std::ops::Range;
 use std::rc::Rc;
 
+const SECTOR_BYTES: usize = 512;
+
+/// The step in which a padded file grows. It is small, so that many writes exceed the padding.
+const GROWTH_BYTES: usize = 8 * SECTOR_BYTES;
+
 /// A file's bytes and its flushed length. Each `write` creates a new inode, while `append` extends an
 /// existing one.
 #[derive(Clone, Debug, Default)]
 struct Inode {
     bytes: Vec<u8>,
     flushed: usize,
+    /// The length up to which zeros follow `bytes`, and that length at the last flush.
+    padded: usize,
+    flushed_padded: usize,
     /// The start of the file as it is on disk, if it has been overwritten since the last flush.
     old_header: Option<Vec<u8>>,
     /// The range that a flush failed to write. Linux reports that error once, then marks the pages clean and
@@ -24,13 +32,27 @@ struct Inode {
 impl Inode {
     fn truncate(&mut self, length: usize) {
         self.bytes.truncate(length);
-        self.flushed = self.flushed.min(length);
+        for end in [&mut self.flushed, &mut self.padded, &mut self.flushed_padded] {
+            *end = length.min(*end);
+        }
         self.failed_range = self.failed_range.start.min(length)..self.failed_range.end.min(length);
     }
 
     fn flush(&mut self) {
-        self.flushed = self.bytes.len();
+        (self.flushed, self.flushed_padded) = (self.bytes.len(), self.padded);
         self.old_header = None;
+    }
+
+    /// Returns the offset at which writing stops if it is interrupted near `offset`. The end of the file can be
+    /// anywhere, but padding is replaced in whole sectors.
+    fn interruption(&self, offset: usize) -> usize {
+        if offset < self.padded { self.flushed.max(offset - offset % SECTOR_BYTES) } else { offset }
+    }
+
+    fn with_padding(&self) -> Vec<u8> {
+        let mut bytes = self.bytes.clone();
+        bytes.resize(bytes.len().max(self.padded), 0);
+        bytes
     }
 
     /// Returns the contents that remain once the page cache is lost.
@@ -84,6 +106,8 @@ struct Drive {
     fails_once: bool,
     /// Whether a file can be evicted from the page cache, which is possible only on Linux.
     can_evict_cache: bool,
+    /// Whether an append leaves zeros after its bytes.
+    pads: bool,
     operations: usize,
 }
 
@@ -115,6 +139,11 @@ impl Drive {
 pub struct SimulatedDirectory(Rc<RefCell<Drive>>);
 
 impl SimulatedDirectory {
+    /// Creates a directory that pads its files with zeros, as an `OsDirectory` does.
+    pub fn padding() -> SimulatedDirectory {
+        SimulatedDirectory(Rc::new(RefCell::new(Drive { pads: true, ..Drive::default() })))
+    }
+
     /// Makes every operation fail after `operations` more have succeeded.
     pub fn fail_after(&self, operations: usize, kind: ErrorKind) {
         let mut drive = self.0.borrow_mut();
@@ -147,7 +176,7 @@ impl SimulatedDirectory {
 
     /// Returns the states in which a power loss may leave the directory. Any subset of the unflushed name
     /// changes may survive. Unflushed bytes may be lost, partly kept, kept, or zeroed entirely or in their
-    /// first sectors. An overwritten header may revert.
+    /// first sectors. An overwritten header may revert. With the last bytes, new padding is lost too.
     pub fn after_power_loss(&self) -> Vec<SimulatedDirectory> {
         let drive = self.0.borrow();
         let mut states = Vec::new();
@@ -170,7 +199,7 @@ fn apply_damage(drive: &Drive, names: &Names, damage: u8) -> SimulatedDirectory 
     let mut inodes = drive.inodes.clone();
     for inode in &mut inodes {
         let (flushed, all) = (inode.flushed, inode.bytes.len());
-        let half = flushed + (all - flushed) / 2;
+        let half = inode.interruption(flushed + (all - flushed) / 2);
         inode.bytes = inode.on_disk();
         inode.failed_range = 0..0;
         if let Some(old_header) = inode.old_header.take().filter(|_| damage == 5) {
@@ -180,13 +209,16 @@ fn apply_damage(drive: &Drive, names: &Names, damage: u8) -> SimulatedDirectory 
             0 => inode.bytes.truncate(flushed),
             1 => inode.bytes.truncate(half),
             2 => inode.bytes[flushed..].fill(0),
-            3 => inode.bytes[flushed..flushed.max(half / 512 * 512)].fill(0),
+            3 => inode.bytes[flushed..flushed.max(half - half % SECTOR_BYTES)].fill(0),
             _ => {}
         }
-        inode.flushed = inode.bytes.len();
+        if damage < 2 {
+            inode.padded = inode.flushed_padded;
+        }
+        inode.flush();
     }
-    let (used, can_evict_cache) = (drive.used, drive.can_evict_cache);
-    let drive = Drive { inodes, flushed: names.clone(), used, can_evict_cache, ..Drive::default() };
+    let Drive { used, can_evict_cache, pads, .. } = *drive;
+    let drive = Drive { inodes, flushed: names.clone(), used, can_evict_cache, pads, ..Drive::default() };
     SimulatedDirectory(Rc::new(RefCell::new(drive)))
 }
 
@@ -199,7 +231,7 @@ impl Directory for SimulatedDirectory {
 
     fn read(&self, name: &str) -> io::Result<Vec<u8>> {
         let drive = self.0.borrow();
-        Ok(drive.inodes[drive.inode_of(name)?].bytes.clone())
+        Ok(drive.inodes[drive.inode_of(name)?].with_padding())
     }
 
     fn write(&mut self, name: &str, bytes: &[u8]) -> io::Result<usize> {
@@ -232,10 +264,16 @@ impl Directory for SimulatedDirectory {
         let written = {
             let mut drive = self.0.borrow_mut();
             let result = drive.count_operation();
-            let length = if result.is_ok() { bytes.len() } else { bytes.len() / 3 };
-            let inode = drive.inode_of(name)?;
-            drive.inodes[inode].bytes.extend(&bytes[..length]);
-            result.map(|()| inode)?
+            let (written, pads) = (drive.inode_of(name)?, drive.pads);
+            let inode = &mut drive.inodes[written];
+            let start = inode.bytes.len();
+            inode.bytes.extend(bytes);
+            if result.is_err() {
+                inode.bytes.truncate(inode.interruption(start + bytes.len() / 3));
+            } else if pads {
+                inode.padded = inode.bytes.len().next_multiple_of(GROWTH_BYTES);
+            }
+            result.map(|()| written)?
         };
         self.flush(written)
     }

@@ -1,10 +1,11 @@
 //! The `Directory` implementation for the real file system.
 
 use super::file_names::LOCK;
+use super::open_file::OpenFile;
 use super::{Directory, OpenError, member_format};
 use crate::store::key::{LOG, STATE};
 use std::fs::{self, DirBuilder, File, OpenOptions, TryLockError};
-use std::io::{self, BufRead, BufReader, ErrorKind, Seek as _, SeekFrom, Write as _};
+use std::io::{self, BufRead, BufReader, ErrorKind, Seek as _, Write as _};
 use std::path::{self, Path, PathBuf};
 
 /// Contents of the file `lock` once the directory has held a server's state. Only its being non-empty
@@ -19,6 +20,9 @@ const READ_BUFFER_BYTES: usize = 64 * 1024;
 ///
 /// The operating system's file locks are taken on the directory itself and on its file `lock`. That file is
 /// never removed, and is empty until the directory has held a server's state.
+///
+/// [`append_padded`](Directory::append_padded) leaves up to 64 KiB of zeros at the end of a file. Dropping the
+/// directory removes them.
 #[derive(Debug)]
 pub struct OsDirectory {
     path: PathBuf,
@@ -27,7 +31,7 @@ pub struct OsDirectory {
     /// cannot open directories.
     handle: Option<File>,
     /// Name and handle of the file most recently modified in place, kept open for the next write.
-    open_file: Option<(String, File)>,
+    open_file: Option<(String, OpenFile)>,
 }
 
 impl OsDirectory {
@@ -79,22 +83,21 @@ impl OsDirectory {
 
     /// Returns a handle to the file `name`. The handle is kept between writes, so it stays valid if the
     /// directory is moved.
-    fn file_handle(&mut self, name: &str) -> io::Result<&mut File> {
+    fn file_handle(&mut self, name: &str) -> io::Result<&mut OpenFile> {
         if self.open_file.as_ref().is_none_or(|(open, _)| open != name) {
             let file = long_lived_options().read(true).write(true).open(self.path.join(name))?;
-            self.open_file = Some((name.into(), file));
+            self.open_file = Some((name.into(), OpenFile::new(file)));
         }
         let (_, file) = self.open_file.as_mut().ok_or(ErrorKind::NotFound)?;
-        // Data written to an unlinked file would be lost when the process exits.
-        if is_removed(file)? {
-            return Err(io::Error::new(ErrorKind::NotFound, "file was removed or replaced while in use"));
-        }
+        file.check_not_removed()?;
         Ok(file)
     }
 }
 
 impl Drop for OsDirectory {
     fn drop(&mut self) {
+        // Closing the file truncates its padding, which must happen before another server can write there.
+        self.open_file = None;
         // Closing is not enough: a child process that another thread is spawning shares the handles, and thus
         // the locks, until it executes its program.
         for file in [&self.lock].into_iter().chain(&self.handle) {
@@ -119,6 +122,7 @@ impl Directory for OsDirectory {
     }
 
     fn write(&mut self, name: &str, bytes: &[u8]) -> io::Result<File> {
+        self.open_file.take_if(|(open, _)| open == name);
         let mut file = create_private_file(&self.path.join(name))?;
         file.write_all(bytes)?;
         Ok(file)
@@ -143,32 +147,23 @@ impl Directory for OsDirectory {
     }
 
     fn append(&mut self, name: &str, bytes: &[u8]) -> io::Result<()> {
-        let file = self.file_handle(name)?;
-        let end = file.seek(SeekFrom::End(0))?;
-        file.write_all(bytes).and_then(|()| file.sync_data()).inspect_err(|_| {
-            // Do not flush the truncation: further I/O on a full disk may fail permanently. The next start
-            // flushes it.
-            let _ = file.set_len(end);
-        })
+        self.file_handle(name)?.append(bytes)
+    }
+
+    fn append_padded(&mut self, name: &str, end: u64, bytes: &[u8]) -> io::Result<()> {
+        self.file_handle(name)?.append_padded(end, bytes)
     }
 
     fn cut(&mut self, name: &str, length: u64) -> io::Result<()> {
-        let file = self.file_handle(name)?;
-        if file.metadata()?.len() <= length {
-            return Ok(());
-        }
-        file.set_len(length)?;
-        file.sync_all()
+        self.file_handle(name)?.cut(length)
     }
 
     fn overwrite(&mut self, name: &str, bytes: &[u8]) -> io::Result<()> {
-        let file = self.file_handle(name)?;
-        file.rewind()?;
-        file.write_all(bytes)
+        self.file_handle(name)?.overwrite(bytes)
     }
 
     fn settle(&mut self, name: &str) -> io::Result<()> {
-        let file = self.file_handle(name)?;
+        let file = self.file_handle(name)?.file();
         file.sync_all()?;
         drop_page_cache(file)
     }
@@ -284,17 +279,6 @@ fn sync_directory(handle: &File) -> io::Result<()> {
         ),
         _ => error,
     })
-}
-
-#[cfg(unix)]
-fn is_removed(file: &File) -> io::Result<bool> {
-    Ok(std::os::unix::fs::MetadataExt::nlink(&file.metadata()?) == 0)
-}
-
-/// On Windows, [`long_lived_options`] prevents the removal.
-#[cfg(not(unix))]
-fn is_removed(_: &File) -> io::Result<bool> {
-    Ok(false)
 }
 
 /// Evicts a file from the page cache. After a failed flush, Linux keeps the unwritten pages and marks them

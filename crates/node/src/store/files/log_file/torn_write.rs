@@ -1,5 +1,8 @@
 //! Distinguishes a torn write after a power loss from corruption. A disk writes each sector atomically, so a
 //! torn last write either lacks its end or has whole sectors of zeros. etcd uses the same test.
+//!
+//! Zeros also pad the file after its last write. Those are no sign of a torn write, or they would excuse any damage
+//! in it.
 
 use super::format::{parse_row, parse_state};
 use crate::store::log_line::Checksum;
@@ -20,9 +23,26 @@ const SECTOR_BYTES: u64 = 512;
 ///
 /// No other write may follow, because it could only have begun after this one was flushed.
 pub(super) fn is_torn_write(rest: &[u8], start: u64, offset: u64, previous: Checksum) -> bool {
-    let file_length = offset + rest.len() as u64;
-    (is_truncated(rest, previous) || has_zeroed_sector(rest, start, offset))
-        && !has_later_write(rest, start + 1..file_length)
+    let data = &rest[..rest.iter().rposition(|byte| *byte != 0).map_or(0, |last| last + 1)];
+    let data_end = offset + data.len() as u64;
+    if data_end == start {
+        // There is only padding, which no sector of a further write has replaced.
+        return true;
+    }
+    let lacks_end = if data.len() == rest.len() {
+        is_truncated(data, previous)
+    } else {
+        lacks_last_sectors(data, data_end, previous)
+    };
+    (lacks_end || has_zeroed_sector(data, start, offset)) && !has_later_write(data, start + 1..data_end)
+}
+
+/// Returns whether the zeros from byte `data_end` on stand for the last sectors of a write, as opposed to padding
+/// after a corrupted one. `data` lies between the last valid line, whose checksum is `previous`, and those zeros.
+fn lacks_last_sectors(data: &[u8], data_end: u64, previous: Checksum) -> bool {
+    // Missing last sectors cannot invalidate a line that has its newline.
+    let is_start_of_line = data.is_empty() || (!data.contains(&b'\n') && is_truncated(data, previous));
+    data_end.is_multiple_of(SECTOR_BYTES) && is_start_of_line
 }
 
 /// Returns whether the last line of `rest` is incomplete, as opposed to complete with a corrupted newline.
@@ -34,13 +54,13 @@ fn is_truncated(rest: &[u8], previous: Checksum) -> bool {
 }
 
 /// Returns whether the write that begins at byte `start` has only zeros in one of its sectors. `rest` is its part
-/// from byte `offset` on. The valid lines before that contain no zeros.
+/// from byte `offset` on, without the padding. The valid lines before that contain no zeros.
 fn has_zeroed_sector(rest: &[u8], start: u64, offset: u64) -> bool {
     let is_zero = |sector: &[u8]| sector.iter().all(|byte| *byte == 0);
     let in_sector = offset % SECTOR_BYTES;
     let (first, others) = rest.split_at(rest.len().min((SECTOR_BYTES - in_sector) as usize));
     let first_has_valid_lines = offset > start && in_sector > 0;
-    let is_first_zeroed = !first_has_valid_lines && is_zero(first);
+    let is_first_zeroed = !first_has_valid_lines && !first.is_empty() && is_zero(first);
     is_first_zeroed || others.chunks(SECTOR_BYTES as usize).any(is_zero)
 }
 
