@@ -7,8 +7,12 @@
 //     event.get("args").get("term").asInt()    also asDouble(), asBoolean(), asString(), asList() and isNull()
 //     answer.put("timer", 150)                 calls timer() in 150 ms; replaces the running timer
 //     answer.put("save", Json.of("term", 1))   writes values to the disk
+//     answer.put("index", 1)                   tells the client where its command is in the log
+//     answer.put("reply", Json.of("term", 1, "voteGranted", true))
 //     answer.add("send", Json.of("to", 2, "rpc", "RequestVote", "args", Json.of("term", 1)))
 //     answer.add("apply", Json.of("index", 1, "command", "x"))
+//
+// main() adds "term" and "leader" to every answer.
 //
 // docs/reference/lab-protocol.md of Raftglass has all events and answers. Print to System.err, not to System.out.
 

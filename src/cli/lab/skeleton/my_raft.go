@@ -2,6 +2,18 @@
 //
 //	go build my_raft.go && raftglass lab elections -- ./my_raft
 //
+// Each handler reads an event and fills in the answer. Arguments, replies and saved values are maps, or structs of your
+// own whose fields are exported:
+//
+//	answer.Timer = 150
+//	answer.Send = append(answer.Send, Message{2, "RequestVote", RequestVoteArgs{Term: 1}})
+//	answer.Reply = RequestVoteReply{Term: 1, VoteGranted: true}
+//	answer.Index = 1
+//	answer.Apply = append(answer.Apply, Applied{1, "x"})
+//	answer.Save = Saved{CurrentTerm: 1}
+//
+// main adds Term and Leader to every answer.
+//
 // docs/reference/lab-protocol.md of Raftglass has all events and answers. Print with log.Printf, not to standard output.
 // No goroutines or locks are needed. Ranging over a map has a random order, so runs would not repeat.
 package main
@@ -28,8 +40,6 @@ func (s *Server) start(event Event, answer *Answer) {
 
 // timer is called when it is time for an election, or for a leader's next heartbeat.
 func (s *Server) timer(event Event, answer *Answer) {
-	// To ask for a vote, with a struct of your own whose fields are exported:
-	// answer.Send = append(answer.Send, Message{peer, "RequestVote", RequestVoteArgs{Term: 1, ...}})
 }
 
 // request handles event.RPC from the server event.From. decode(event.Args, &args) reads its arguments.

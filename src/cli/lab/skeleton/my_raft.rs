@@ -7,8 +7,12 @@
 //!     event["args"]["term"].int()      also float(), bool(), text(), list() and is_null()
 //!     answer.set("timer", 150)         calls timer() in 150 ms; replaces the running timer
 //!     answer["save"].set("term", 1)    writes a value to the disk
+//!     answer.set("index", 1)           tells the client where its command is in the log
+//!     answer.set("reply", object! { "term": 1, "voteGranted": true })
 //!     answer["send"].push(object! { "to": 2, "rpc": "RequestVote", "args": object! { "term": 1 } })
 //!     answer["apply"].push(object! { "index": 1, "command": "x" })
+//!
+//! main() adds "term" and "leader" to every answer.
 //!
 //! docs/reference/lab-protocol.md of Raftglass has all events and answers. Print with eprintln!, not with println!.
 //! A HashMap or HashSet iterates in a random order, so runs would not repeat: use a BTreeMap.
