@@ -73,6 +73,8 @@ async function check(t, folder, { language, code, directives }) {
   if (language === "raftglass") {
     const prelude = directives.after?.split("; ").join("\n").concat("\n") ?? "";
     fs.writeFileSync(join(folder, "../example.raft"), prelude + code);
+  } else if (directives.after) {
+    await check(t, folder, { language: "sh", code: directives.after, directives: {} });
   }
   const steps = {
     sh: () => [{ command: code }],
