@@ -23,8 +23,8 @@ test("the moving pictures are those that the program draws", async () => {
 
 test("each picture in the documentation is one that is taken", () => {
   const pages = ["README.md", ...readdirSync(new URL("docs/", ROOT), { recursive: true }).filter((file) => file.endsWith(".md")).map((file) => `docs/${file}`)];
-  const shown = pages.flatMap((page) => [...readFileSync(new URL(page, ROOT), "utf8").matchAll(/!\[[^\]]*\]\((?:[^)]*pictures\/)?([^)]+)\)/g)].map(([, name]) => name));
+  const shown = pages.flatMap((page) => [...readFileSync(new URL(page, ROOT), "utf8").matchAll(/!\[[^\]]*\]\((?:[^)]*pictures\/|(?:\.\.\/)*)([^)]+)\)/g)].map(([, name]) => name));
   // tests/native/scripts/article.rs draws this one, which the article shares.
-  const timers = "../../www/learn/raft/figures/three-timers.svg";
+  const timers = "www/learn/raft/figures/three-timers.svg";
   assert.deepEqual([...new Set(shown)].sort(), [...Object.keys(PICTURES), ...Object.keys(MOVING), FILM, timers].sort());
 });
