@@ -84,13 +84,13 @@ build_handle() {
 # bench_service [ROUNDS]
 bench_service() {
   build_service
-  say "Measuring the example service beside etcd: about 2 minutes."
+  say "Measuring the example service beside etcd: about 3 minutes."
   measure_service "$@"
 }
 
 build_service() {
   need_rust && need_etcd
-  say "Building the example service and its clients: about 3 minutes the first time."
+  say "Building the example service and its clients: about 2 minutes the first time."
   cargo build --quiet --release --locked --example kv_server ||
     give_up "The example service could not be built; cargo's message is above."
   cargo build --quiet --release --locked --example service --manifest-path benches/service/Cargo.toml --target-dir "$(peers_folder)" ||

@@ -93,8 +93,7 @@ async fn compare() -> Result<()> {
     Ok(())
 }
 
-#[tokio::main(flavor = "current_thread")]
-async fn main() -> Result<ExitCode> {
+async fn compare_until_signal() -> Result<ExitCode> {
     let mut interrupt = signal(SignalKind::interrupt())?;
     let mut terminate = signal(SignalKind::terminate())?;
     let mut hangup = signal(SignalKind::hangup())?;
@@ -106,4 +105,14 @@ async fn main() -> Result<ExitCode> {
         _ = hangup.recv() => Ok(ExitCode::from(129)),
         result = compare() => result.map(|()| ExitCode::SUCCESS),
     }
+}
+
+#[tokio::main(flavor = "current_thread")]
+async fn main() -> ExitCode {
+    compare_until_signal().await.unwrap_or_else(|error| {
+        for cause in error.chain() {
+            eprintln!("{cause}");
+        }
+        ExitCode::FAILURE
+    })
 }

@@ -28,7 +28,8 @@ impl Options {
             rounds: 9,
             round_length: Duration::from_secs(1),
             clients: vec![1, 16, 64, 256],
-            etcd_connections: vec![1],
+            // etcd's own client library uses one. A few can be faster, but one for each of 256 clients is slower.
+            etcd_connections: vec![1, 4],
         };
         while let Some(argument) = arguments.next() {
             if !argument.starts_with('-') {

@@ -8,12 +8,12 @@ pub fn print_method(options: &Options, etcd_version: &str, file_system: &str) {
     println!(
         "\
 Three `kv_server` processes and three processes of etcd {etcd_version} run on one machine, and share one disk.
-{file_system} The results depend on it.
+{file_system} The results depend on the file system.
 
 * Both services have their default settings, and flush each write on a majority before they reply. etcd does more work: it
   also keeps a database on disk, with every revision of each key. `kv_server` keeps only its log on disk.
 * Each client is a tokio task that sends one write at a time to the leader, with a key and a value of 8 bytes each. It checks
-  every reply. A failed write or an election ends the benchmark.
+  every reply. A failed write or an election during a round ends the benchmark.
 * Each client of `kv_server` has its own TCP connection. etcd's clients use gRPC through tonic, and share connections, as in
   etcd's own client library. A ratio refers to the number of connections with which etcd is fastest in that row.
 * All clients run on one thread, which shares the servers' cores. A gRPC call costs it more time than a line of text does.
