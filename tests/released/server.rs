@@ -108,6 +108,12 @@ fn a_created_replacement_joins() {
     assert_goes_on("replacement");
 }
 
+/// The servers were killed, S3 before the last two commands, so their logs end with zeros.
+#[test]
+fn padded_logs_of_killed_servers_open() {
+    assert_goes_on("padded");
+}
+
 /// S3 has replaced the directory `S3-old`. In a second incident, the directory `S1-diverged` has recorded a stop.
 #[test]
 fn admission_terms_and_a_recorded_stop_still_refuse_their_directories() {
