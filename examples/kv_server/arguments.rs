@@ -23,6 +23,7 @@ kv_server replace --id N --peers N=ADDRESS,... --data DIRECTORY
 
 kv_server --id N --listen ADDRESS --peers N=ADDRESS,... --data DIRECTORY [OPTION...]
     Runs a server. It can be killed at any moment; restarted with the same directory, it recovers.
+    On Unix, Ctrl+C or SIGTERM stops it cleanly.
     --id N                    server ID, 1 to 63
     --listen ADDRESS          address for servers and clients: HOST:PORT, or :PORT on this machine; port 0
                               picks a free port

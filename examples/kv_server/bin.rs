@@ -9,6 +9,8 @@ mod arguments;
 mod client;
 #[cfg(not(target_arch = "wasm32"))]
 mod copy_subcommand;
+#[cfg(unix)]
+mod signals;
 #[cfg(not(target_arch = "wasm32"))]
 mod store;
 #[cfg(not(target_arch = "wasm32"))]

@@ -70,17 +70,22 @@ fn run_server(mut options: ServerOptions) -> ExitCode {
     let (id, server_log) = (options.settings.id, options.settings.journal.clone());
     let output = server_log.clone();
     options.settings.journal = Journal::new(move |line| output.note(with_subcommands(&line)));
+    let mut exit_code = ExitCode::FAILURE;
     match start_server(options) {
         Ok(server) => {
             let line = format!("{id} listens at {}", server.address());
             // Print on another thread, so that the server does not block if its output is never read.
             let _ = thread::Builder::new().spawn(move || print_line(&line, ExitCode::SUCCESS));
-            server_log.note(format_args!("{id}: {}", with_subcommands(&server.run())));
+            let failure = server.run();
+            server_log.note(format_args!("{id}: {}", with_subcommands(&failure)));
+            if matches!(failure, Failure::Stopped) {
+                exit_code = ExitCode::SUCCESS;
+            }
         }
         Err(error) => server_log.note(format_args!("{id}: {error}")),
     }
     server_log.finish();
-    ExitCode::FAILURE
+    exit_code
 }
 
 fn start_server(options: ServerOptions) -> Result<Server<Store>, String> {
@@ -90,7 +95,11 @@ fn start_server(options: ServerOptions) -> Result<Server<Store>, String> {
             .map_err(|error| format!("cannot write a trace to {}: {error}", file.display()))?;
         settings.watch(move |event| trace.record(event));
     }
-    Server::start(settings, Store::default()).map_err(|failure| with_subcommands(&failure))
+    let server = Server::start(settings, Store::default()).map_err(|failure| with_subcommands(&failure))?;
+    #[cfg(unix)]
+    crate::signals::stop_on_signal(server.stopper())
+        .map_err(|error| format!("cannot handle signals: {error}"))?;
+    Ok(server)
 }
 
 /// Formats a message of the library, with this program's subcommands and options in place of the library's items.

@@ -92,6 +92,22 @@ fn recovers_after_kill_but_rejects_corrupt_log() {
     server.wait_for_log("S1: notes");
 }
 
+#[cfg(unix)]
+#[test]
+fn a_signal_stops_the_server_and_removes_the_padding_of_its_log() {
+    let single = SingleServer::new("signals");
+    let last_byte = || fs::read(single.data().join("log")).unwrap().pop();
+    for (number, signal) in [(1, "TERM"), (2, "INT")] {
+        let server = single.start();
+        let count = client(&server, number).ask(Command::Incr { key: "x".into() }, PATIENCE).unwrap();
+        assert_eq!((count, last_byte()), (number.to_string(), Some(0)));
+        server.signal(signal);
+        let (status, log) = server.wait_for_exit();
+        assert!(status.success() && log.contains("S1: stopped on request"), "{status}: {log}");
+        assert_eq!(last_byte(), Some(b'\n'));
+    }
+}
+
 #[test]
 fn a_directory_belongs_to_one_server_of_one_cluster() {
     let single = SingleServer::new("belongs");
