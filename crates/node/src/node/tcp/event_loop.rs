@@ -8,6 +8,7 @@ use super::identity::{ClusterName, Identity};
 use super::listener::ListenerHandle;
 use super::member_file::{Member, MemberFile};
 use super::memory_usage;
+use super::next_batch::NextBatch;
 use super::observer::{NodeEvent, Watcher};
 use super::peer_link::LastContact;
 use super::reply::Reply;
@@ -45,8 +46,7 @@ pub(super) struct EventLoop<S: TextService> {
     applied_check: AppliedCheck,
     /// Term of the last log entry that is known to be on disk.
     last_durable_term: Term,
-    /// The clients' commands among the events of this iteration.
-    new_commands: Vec<(Vec<u8>, Requester)>,
+    next_batch: NextBatch<Requester>,
     /// Linearizable reads that may now be answered from the service's state.
     ready_reads: VecDeque<PendingRequest>,
     /// The last term in which this server proposed a cluster name.
@@ -84,7 +84,7 @@ impl<S: TextService> EventLoop<S> {
             settings,
             identity,
             member,
-            new_commands: Vec::new(),
+            next_batch: NextBatch::new(),
             ready_reads,
             name_proposed_in,
             regressed_followers,
@@ -113,6 +113,8 @@ impl<S: TextService> EventLoop<S> {
 
     /// Waits for an event or the next timer, then handles up to `MAX_EVENTS_PER_TURN` events.
     fn wait_for_events(&mut self, max_sleep: Duration) -> Result<(), Failure> {
+        // The last turn may have ended the leadership for which the batch has waited.
+        self.next_batch.propose_if_due(&mut self.node);
         let max_sleep = if self.ready_reads.is_empty() { max_sleep } else { Duration::ZERO };
         let sleep = self.node.sleep_duration().unwrap_or(max_sleep).min(max_sleep);
         let mut next = match self.events.recv_timeout(sleep) {
@@ -126,26 +128,8 @@ impl<S: TextService> EventLoop<S> {
             handled += 1;
             next = if handled < MAX_EVENTS_PER_TURN { self.events.try_recv().ok() } else { None };
         }
-        self.propose_new_commands();
+        self.next_batch.propose_if_due(&mut self.node);
         Ok(())
-    }
-
-    /// Proposes the commands that arrived together as one batch, so that they share messages.
-    fn propose_new_commands(&mut self) {
-        while !self.new_commands.is_empty() {
-            let room = self.node.room();
-            let mut count = 0;
-            let mut bytes = 0;
-            for (command, _) in self.new_commands.iter().take(room.commands) {
-                count += 1;
-                bytes += command.len();
-                if bytes > room.bytes {
-                    break;
-                }
-            }
-            // Without room, the node refuses one command at a time.
-            self.node.propose_all(self.new_commands.drain(..count.max(1)));
-        }
     }
 
     fn turn(&mut self, handles: &mut impl Handles<S>) -> Result<(), Failure> {
@@ -251,6 +235,7 @@ impl<S: TextService> EventLoop<S> {
         if self.is_stopping {
             return;
         }
+        self.next_batch.propose(&mut self.node);
         let max_silence = *self.settings.election_timeout.start();
         let peers = self.last_contact.iter().filter(|(_, contact)| contact.silence() < max_silence);
         self.node.hand_over(peers.map(|(peer, _)| *peer), timeout);
@@ -300,7 +285,7 @@ impl<S: TextService> EventLoop<S> {
         match event {
             Event::Packet(packet) => self.node.receive(packet),
             Event::Command(command, client) => match self.node.check(&command) {
-                Ok(()) => self.new_commands.push((command, Requester::Client(client))),
+                Ok(()) => self.next_batch.push(command, Requester::Client(client)),
                 Err(too_large) => client.send_reply(Reply::Bad(too_large.to_string())),
             },
             Event::Read(client) => self.node.read(Requester::Client(client)),
@@ -316,7 +301,6 @@ impl<S: TextService> EventLoop<S> {
             Event::Stop if self.is_stop_requested => {}
             Event::Stop => {
                 self.is_stop_requested = true;
-                self.propose_new_commands();
                 self.stop(*self.settings.election_timeout.end());
             }
         }
