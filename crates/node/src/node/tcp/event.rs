@@ -4,9 +4,10 @@ use super::failure::Failure;
 use super::member_file::Admission;
 use super::reply::Reply;
 use crate::node::Packet;
+use crate::runtime::oneshot;
 use crate::store::StorageError;
 use raftglass_raft::{Durable, ServerId, ServerSet, Term};
-use std::sync::mpsc::{SyncSender, sync_channel};
+use std::sync::mpsc::SyncSender;
 
 /// An input to the event loop, other than a timer.
 pub(super) enum Event {
@@ -44,7 +45,7 @@ pub(super) enum Event {
 pub(super) struct PendingRequest {
     /// The request line as received.
     pub(super) line: String,
-    pub(super) reply_sender: SyncSender<Reply>,
+    pub(super) reply_sender: oneshot::Sender<Reply>,
 }
 
 /// The line of a request that the server makes itself. A client's line cannot contain a NUL byte.
@@ -53,7 +54,7 @@ const INTERNAL_LINE: &str = "\0";
 impl PendingRequest {
     /// Creates a request of the server itself, whose reply is discarded.
     pub(super) fn internal() -> PendingRequest {
-        PendingRequest { line: INTERNAL_LINE.into(), reply_sender: sync_channel(1).0 }
+        PendingRequest { line: INTERNAL_LINE.into(), reply_sender: oneshot::channel().0 }
     }
 
     pub(super) fn is_internal(&self) -> bool {
@@ -61,7 +62,7 @@ impl PendingRequest {
     }
 
     /// Sends the reply, unless the client's connection is already closed.
-    pub(super) fn send_reply(&self, reply: Reply) {
-        let _ = self.reply_sender.try_send(reply);
+    pub(super) fn send_reply(self, reply: Reply) {
+        self.reply_sender.send(reply);
     }
 }

@@ -16,6 +16,7 @@ use super::server_log::{self, Journal, Level};
 use super::service::{ClientRequest, TextService};
 use super::wrapped_stream::{Stream, Wrapper};
 use crate::node::Packet;
+use crate::runtime::oneshot;
 use crate::runtime::panics::catch_panic;
 use crate::store::{StorageError, storage_error};
 use raftglass_raft::{ServerId, Term};
@@ -27,6 +28,7 @@ use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener, TcpStream};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::mpsc::{SyncSender, sync_channel};
+use std::task::Poll;
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
@@ -286,7 +288,7 @@ impl<S: TextService + 'static> Acceptor<S> {
             && let Some(line) = read_line(&mut stream, MAX_LINE_BYTES)?
         {
             has_asked = line != CLUSTER_REQUEST;
-            let (reply_sender, reply_receiver) = sync_channel(1);
+            let (reply_sender, reply_receiver) = oneshot::channel();
             let request = PendingRequest { line, reply_sender };
             let event = match self.parse_request(request) {
                 Ok(event) => event,
@@ -297,7 +299,7 @@ impl<S: TextService + 'static> Acceptor<S> {
             };
             self.send_event(event)?;
             // The outcome of the command is unknown. Closing the connection signals that to the client.
-            let Ok(reply) = reply_receiver.recv_timeout(REPLY_TIMEOUT) else { return Ok(()) };
+            let Poll::Ready(Some(reply)) = reply_receiver.wait_timeout(REPLY_TIMEOUT) else { return Ok(()) };
             stream.get_mut().write_line(reply)?;
         }
         Ok(())
