@@ -337,7 +337,7 @@ fn exchange(
     line: &str,
     timeout: Duration,
 ) -> io::Result<(Reply, BufReader<Stream>)> {
-    connection.get_ref().set_read_timeout(timeout)?;
+    connection.get_mut().set_read_timeout(timeout)?;
     connection.get_mut().write_line(line)?;
     let reply = read_line(&mut connection, MAX_REPLY_BYTES)?.ok_or(io::ErrorKind::UnexpectedEof)?;
     Ok((reply.parse()?, connection))

@@ -138,7 +138,7 @@ impl<S: TextService + 'static> Acceptor<S> {
             return self.serve_client(stream);
         }
         // Read the request first: closing a socket with unread data would also discard the reply.
-        stream.get_ref().set_read_timeout(BUSY_IDLE_TIMEOUT)?;
+        stream.get_mut().set_read_timeout(BUSY_IDLE_TIMEOUT)?;
         read_line(&mut stream, MAX_LINE_BYTES)?;
         stream.get_mut().write_line(Reply::Full(self.max_clients))
     }
@@ -333,7 +333,7 @@ impl<S: TextService + 'static> Acceptor<S> {
     fn wait_for_request(&self, stream: &mut BufReader<Stream>, has_asked: bool) -> io::Result<bool> {
         let is_near_limit = || self.clients.load(Ordering::Relaxed) > self.max_clients / 7 * 6;
         let use_short_timeout = has_asked && is_near_limit();
-        stream.get_ref().set_read_timeout(if use_short_timeout {
+        stream.get_mut().set_read_timeout(if use_short_timeout {
             BUSY_IDLE_TIMEOUT
         } else {
             READ_TIMEOUT

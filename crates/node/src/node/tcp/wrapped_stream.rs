@@ -91,6 +91,8 @@ pub(super) struct Stream {
     tcp: TcpStream,
     /// The wrapping stream. The mutex is never locked: it only makes clients that hold a `Stream` `Sync`.
     wrapped: Option<Mutex<Box<dyn Duplex>>>,
+    /// The argument of the last call of `set_read_timeout`.
+    read_timeout: Option<Duration>,
 }
 
 impl Stream {
@@ -144,7 +146,7 @@ impl Stream {
         tcp.set_read_timeout(Some(timeout))?;
         tcp.set_write_timeout(Some(timeout))?;
         let wrapped = wrap.map(|wrap| wrap(tcp.try_clone()?)).transpose()?;
-        Ok(Stream { tcp, wrapped: wrapped.map(Mutex::new) })
+        Ok(Stream { tcp, wrapped: wrapped.map(Mutex::new), read_timeout: None })
     }
 
     fn duplex(&mut self) -> &mut dyn Duplex {
@@ -154,12 +156,16 @@ impl Stream {
         }
     }
 
-    /// Sets the read timeout, to at least 1 ms.
+    /// Sets the read timeout, to at least 1 ms. Repeating the same value costs no system call.
     ///
     /// # Errors
     /// Returns an error if the socket option cannot be set.
-    pub(super) fn set_read_timeout(&self, timeout: Duration) -> io::Result<()> {
-        self.set_timeout(Direction::Read, timeout)
+    pub(super) fn set_read_timeout(&mut self, timeout: Duration) -> io::Result<()> {
+        if self.read_timeout != Some(timeout) {
+            self.set_timeout(Direction::Read, timeout)?;
+            self.read_timeout = Some(timeout);
+        }
+        Ok(())
     }
 
     fn set_timeout(&self, direction: Direction, timeout: Duration) -> io::Result<()> {
