@@ -13,8 +13,6 @@ use std::sync::mpsc::SyncSender;
 pub(super) enum Event {
     /// A packet from a peer.
     Packet(Packet),
-    /// A client's command to propose.
-    Command(Vec<u8>, PendingRequest),
     /// A client's read-only query.
     Read(PendingRequest),
     /// A client's request for the server's status.
@@ -36,7 +34,7 @@ pub(super) enum Event {
     DiskFailed(StorageError),
     /// A request from a `Stopper` to stop the server.
     Stop,
-    /// A handle has submitted a request.
+    /// A handle has submitted a request, or a client has added a command to the next batch.
     Wake,
 }
 

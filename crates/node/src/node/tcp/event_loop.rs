@@ -35,6 +35,8 @@ use std::time::Duration;
 pub(super) struct EventLoop<S: TextService> {
     // Dropped first, to unblock threads that are waiting for space in the queue.
     events: Receiver<Event>,
+    /// Dropped before the node, whose disk may block, so that the clients learn of a stop at once.
+    next_batch: NextBatch<PendingRequest>,
     node: TcpNode<S>,
     _listener: ListenerHandle,
     settings: Settings,
@@ -46,7 +48,6 @@ pub(super) struct EventLoop<S: TextService> {
     applied_check: AppliedCheck,
     /// Term of the last log entry that is known to be on disk.
     last_durable_term: Term,
-    next_batch: NextBatch<Requester>,
     /// Linearizable reads that may now be answered from the service's state.
     ready_reads: VecDeque<PendingRequest>,
     /// The last term in which this server proposed a cluster name.
@@ -64,7 +65,7 @@ pub(super) struct EventLoop<S: TextService> {
 impl<S: TextService> EventLoop<S> {
     pub(super) fn new(
         node: TcpNode<S>,
-        events: Receiver<Event>,
+        (events, next_batch): (Receiver<Event>, NextBatch<PendingRequest>),
         _listener: ListenerHandle,
         settings: Settings,
         identity: Arc<Identity>,
@@ -84,7 +85,7 @@ impl<S: TextService> EventLoop<S> {
             settings,
             identity,
             member,
-            next_batch: NextBatch::new(),
+            next_batch,
             ready_reads,
             name_proposed_in,
             regressed_followers,
@@ -284,10 +285,6 @@ impl<S: TextService> EventLoop<S> {
     fn handle_event(&mut self, event: Event) -> Result<(), Failure> {
         match event {
             Event::Packet(packet) => self.node.receive(packet),
-            Event::Command(command, client) => match self.node.check(&command) {
-                Ok(()) => self.next_batch.push(command, Requester::Client(client)),
-                Err(too_large) => client.send_reply(Reply::Bad(too_large.to_string())),
-            },
             Event::Read(client) => self.node.read(Requester::Client(client)),
             Event::Status(client) => client.send_reply(Reply::Done(self.status())),
             Event::TermRequest(newcomer) => _ = newcomer.try_send(Some(self.node.raft().term())),

@@ -22,6 +22,12 @@ pub(super) enum Requester {
     Handle(Ticket),
 }
 
+impl From<PendingRequest> for Requester {
+    fn from(client: PendingRequest) -> Requester {
+        Requester::Client(client)
+    }
+}
+
 impl From<Ticket> for Requester {
     fn from(ticket: Ticket) -> Requester {
         Requester::Handle(ticket)

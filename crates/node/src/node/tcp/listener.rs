@@ -10,12 +10,14 @@ use super::frames::{
 use super::identity::{Handshake, Identity, MAX_HANDSHAKE_BYTES, PEER_PREFIX, WELCOME};
 use super::member_file::Member;
 use super::membership_reply::{MembershipReply, NEWCOMER_PREFIX, PeerState};
+use super::next_batch::BatchSender;
 use super::peer_link::LastContact;
 use super::reply::Reply;
 use super::server_log::{self, Journal, Level};
 use super::service::{ClientRequest, TextService};
+use super::transport::MAX_COMMAND_BYTES;
 use super::wrapped_stream::{Stream, Wrapper};
-use crate::node::Packet;
+use crate::node::{Packet, TooLarge};
 use crate::runtime::oneshot;
 use crate::runtime::panics::catch_panic;
 use crate::store::{StorageError, storage_error};
@@ -56,6 +58,7 @@ pub(super) struct Acceptor<S> {
     /// The setting [`generation`](super::Settings::generation).
     pub(super) generation: Option<u64>,
     pub(super) events: SyncSender<Event>,
+    pub(super) commands: BatchSender<PendingRequest>,
     /// Time of the last contact with each peer.
     pub(super) last_contact: BTreeMap<ServerId, Arc<LastContact>>,
     /// Current number of connections from each peer.
@@ -289,15 +292,7 @@ impl<S: TextService + 'static> Acceptor<S> {
         {
             has_asked = line != CLUSTER_REQUEST;
             let (reply_sender, reply_receiver) = oneshot::channel();
-            let request = PendingRequest { line, reply_sender };
-            let event = match self.parse_request(request) {
-                Ok(event) => event,
-                Err(reply) => {
-                    stream.get_mut().write_line(reply)?;
-                    continue;
-                }
-            };
-            self.send_event(event)?;
+            self.dispatch(PendingRequest { line, reply_sender })?;
             // The outcome of the command is unknown. Closing the connection signals that to the client.
             let Poll::Ready(Some(reply)) = reply_receiver.wait_timeout(REPLY_TIMEOUT) else { return Ok(()) };
             stream.get_mut().write_line(reply)?;
@@ -305,25 +300,38 @@ impl<S: TextService + 'static> Acceptor<S> {
         Ok(())
     }
 
-    /// Converts a client's request line into an event, or returns `Err` with a reply to send immediately.
-    fn parse_request(&self, request: PendingRequest) -> Result<Event, Reply> {
+    /// Passes a client's request to the event loop, or replies to it at once.
+    fn dispatch(&self, request: PendingRequest) -> io::Result<()> {
         if request.line == STATUS_REQUEST {
-            return Ok(Event::Status(request));
+            return self.send_event(Event::Status(request));
         }
         if request.line == CLUSTER_REQUEST {
-            return Err(self
-                .identity
-                .name()
-                .map_or(Reply::Redirect(None), |name| Reply::Done(name.to_string())));
+            let name = self.identity.name();
+            request.send_reply(name.map_or(Reply::Redirect(None), |name| Reply::Done(name.to_string())));
+            return Ok(());
         }
-        if request.line.contains('\0') {
-            return Err(Reply::Bad("a line cannot contain a zero byte".into()));
+        match Self::parse_request(&request.line) {
+            Ok(ClientRequest::Command(command)) => {
+                if self.commands.push(command, request) {
+                    self.send_event(Event::Wake)?;
+                }
+            }
+            Ok(ClientRequest::Read) => self.send_event(Event::Read(request))?,
+            Err(reason) => request.send_reply(Reply::Bad(reason)),
         }
-        match catch_panic(|| S::parse_request(&request.line)) {
-            Ok(Ok(ClientRequest::Command(command))) => Ok(Event::Command(command, request)),
-            Ok(Ok(ClientRequest::Read)) => Ok(Event::Read(request)),
-            Ok(Err(reason)) => Err(Reply::Bad(reason)),
-            Err(panic) => Err(Reply::Bad(panic.to_string())),
+        Ok(())
+    }
+
+    /// Parses a request for the service, or returns the reason why it is invalid.
+    fn parse_request(line: &str) -> Result<ClientRequest, String> {
+        if line.contains('\0') {
+            return Err("a line cannot contain a zero byte".into());
+        }
+        match catch_panic(|| S::parse_request(line)).map_err(|panic| panic.to_string())?? {
+            ClientRequest::Command(command) if command.len() > MAX_COMMAND_BYTES => {
+                Err(TooLarge { bytes: command.len(), most: MAX_COMMAND_BYTES }.to_string())
+            }
+            request => Ok(request),
         }
     }
 

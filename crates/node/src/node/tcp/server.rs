@@ -3,13 +3,14 @@
 use super::admission_terms::{self, AdmissionTerms};
 use super::data_directory::recover;
 use super::empty_server_join::Newcomer;
-use super::event::Event;
+use super::event::{Event, PendingRequest};
 use super::event_loop::EventLoop;
 use super::failure::Failure;
 use super::handles::{Handles, NoHandles, stop_result};
 use super::identity::{ClusterName, Identity};
 use super::listener::{Acceptor, ListenerHandle};
 use super::member_file::{Admission, Member, MemberFile};
+use super::next_batch::NextBatch;
 use super::open_files;
 use super::peer_link::{LastContact, Link};
 use super::reply::Reply;
@@ -83,6 +84,7 @@ pub struct Server<S: TextService> {
     last_contact: BTreeMap<ServerId, Arc<LastContact>>,
     events: SyncSender<Event>,
     event_receiver: Receiver<Event>,
+    next_batch: NextBatch<PendingRequest>,
     listener_handle: ListenerHandle,
 }
 
@@ -119,6 +121,7 @@ impl<S: TextService + 'static> Server<S> {
         let listener = TcpListener::bind(&settings.listen).map_err(listen_error)?;
         let admission_terms = Arc::new(AdmissionTerms::open(&settings, &member.state(), durable.log())?);
         let (events, event_receiver) = sync_channel(EVENT_QUEUE_CAPACITY);
+        let next_batch = NextBatch::new();
         let name = member.state().cluster;
         let (member, identity) =
             (Arc::new(member), Arc::new(Identity::new(settings.id, settings.members(), name)));
@@ -130,6 +133,7 @@ impl<S: TextService + 'static> Server<S> {
             admission_terms: admission_terms.clone(),
             generation: settings.generation,
             events: events.clone(),
+            commands: next_batch.sender(),
             last_contact: last_contact.clone(),
             peer_connections: settings.peers.keys().map(|peer| (*peer, AtomicUsize::new(0))).collect(),
             clients: AtomicUsize::new(0),
@@ -151,6 +155,7 @@ impl<S: TextService + 'static> Server<S> {
             last_contact,
             events,
             event_receiver,
+            next_batch,
             listener_handle,
         })
     }
@@ -278,13 +283,14 @@ impl<S: TextService + 'static> Server<S> {
                         self.settings.id
                     )));
                 }
-                Event::Command(_, client) | Event::Read(client) => client.send_reply(Reply::Redirect(None)),
+                Event::Read(client) => client.send_reply(Reply::Redirect(None)),
+                Event::Wake => {
+                    for (_, client) in self.next_batch.take() {
+                        client.send_reply(Reply::Redirect(None));
+                    }
+                }
                 Event::Stop => return Err(Failure::Stopped),
-                Event::Packet(_)
-                | Event::Durable(_)
-                | Event::DiskFailed(_)
-                | Event::Replaced(_)
-                | Event::Wake => {}
+                Event::Packet(_) | Event::Durable(_) | Event::DiskFailed(_) | Event::Replaced(_) => {}
             }
         }
         Err(Failure::Stopped)
@@ -303,6 +309,7 @@ impl<S: TextService + 'static> Server<S> {
             last_contact,
             events,
             event_receiver,
+            next_batch,
             listener_handle,
         } = self;
         let report = move |result: Result<_, _>| {
@@ -341,7 +348,15 @@ impl<S: TextService + 'static> Server<S> {
         if let Some(term) = member.state().abstain_until.filter(|_| settings.peers.len() > 1) {
             node.abstain(term);
         }
-        Ok(EventLoop::new(node, event_receiver, listener_handle, settings, identity, member, last_contact))
+        Ok(EventLoop::new(
+            node,
+            (event_receiver, next_batch),
+            listener_handle,
+            settings,
+            identity,
+            member,
+            last_contact,
+        ))
     }
 }
 

@@ -1,8 +1,9 @@
-use super::NextBatch;
+use super::{MAX_WAITING_COMMANDS, NextBatch};
 use crate::node::{Disk, ManualHost, Node, Packet, Replies, Reply, Service, Written};
 use crate::store::StorageError;
 use raftglass_raft::{Apply, Durable, Options, ServerId, ServerSet, Write};
 use std::mem;
+use std::sync::Arc;
 use std::time::Duration;
 
 /// A disk that completes its writes at once, or keeps them while it is stalled.
@@ -80,7 +81,7 @@ impl Cluster {
     /// Passes in one command of each client, each in an iteration of its own.
     fn ask(&mut self, clients: impl IntoIterator<Item = usize>) {
         for client in clients {
-            self.batch.push(b"command".into(), client);
+            let _ = self.batch.sender().push(b"command".into(), client);
             self.turn();
         }
     }
@@ -194,4 +195,27 @@ fn waiting_command_is_redirected_when_the_leader_steps_down() {
     }
     cluster.turn();
     assert_eq!(cluster.replies, [(1, Reply::Redirect(None))]);
+}
+
+#[test]
+fn only_the_first_command_and_the_excess_wake_the_event_loop() {
+    let batch = NextBatch::new();
+    let sender = batch.sender();
+    for _ in 0..2 {
+        let waking: Vec<usize> =
+            (0..MAX_WAITING_COMMANDS + 2).filter(|client| sender.push(Vec::new(), *client)).collect();
+        assert_eq!(waking, [0, MAX_WAITING_COMMANDS, MAX_WAITING_COMMANDS + 1]);
+        batch.take();
+    }
+}
+
+/// Dropping a client closes its connection.
+#[test]
+fn stopped_server_keeps_no_client_waiting() {
+    let (batch, client) = (NextBatch::new(), Arc::new(()));
+    let sender = batch.sender();
+    assert!(sender.push(Vec::new(), client.clone()));
+    drop(batch);
+    assert!(!sender.push(Vec::new(), client.clone()));
+    assert_eq!(Arc::strong_count(&client), 1);
 }
