@@ -12,14 +12,15 @@ use raftglass_sim::{Micros, World};
 use raftglass_text::panels::diagram as text;
 use raftglass_view::learn::learning::Learning;
 use raftglass_view::learn::scene::Scene;
-use raftglass_view::panels::diagram::{DrawingArea, DrawnFigure, Figure, Story};
+use raftglass_view::panels::diagram::{DrawingArea, DrawnFigure, Figure, Group, Story};
 use raftglass_view::stage::board::TextRoom;
 use raftglass_view::stage::geometry::Ring;
 use std::cell::Cell;
 use std::pin::Pin;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
-use yew::{AttrValue, Html, html};
+use yew::virtual_dom::VTag;
+use yew::{Html, html};
 
 pub type Create = fn() -> Box<dyn Draw>;
 /// The download of the chunk `time`, which yields `None` if it fails.
@@ -125,8 +126,8 @@ struct Picture {
     lines: Vec<Line>,
     story: Option<Story>,
     figure: Option<Figure>,
-    /// The markup of the chart, the heads and the present. The browser parses only those that have changed.
-    layers: [AttrValue; 3],
+    /// The chart, the heads and the present. The browser parses only the markup that has changed.
+    layers: [Html; 3],
     area: Option<DrawingArea>,
     /// The factor by which the stage shrinks the picture.
     scale: f64,
@@ -149,9 +150,9 @@ impl Draw for Picture {
         let Some(figure) = &self.figure else { return };
         let DrawnFigure { chart, heads, present, area } = figure.draw(width, height);
         // The view box lets the picture shrink on paper, and in a stage that is too low for its rows.
-        let size = format!("{} {}", area.width as i32, area.height as i32);
-        self.layers = [chart, heads, present]
-            .map(|svg| format!("<svg viewBox=\"0 0 {size}\" aria-hidden=\"true\">{svg}</svg>").into());
+        let view_box = format!("0 0 {} {}", area.width as i32, area.height as i32);
+        self.layers = [chart.into_iter().map(group).collect(), markup(heads), markup(present)]
+            .map(|layer| html! { <svg viewBox={view_box.clone()} aria-hidden="true">{ layer }</svg> });
         self.scale = (height / area.height).min(1.0);
         self.area = Some(area);
         if let Some(scene) = find(SCENE) {
@@ -162,7 +163,7 @@ impl Draw for Picture {
     fn view(&self) -> Html {
         let has_ended = self.figure.as_ref().is_some_and(|figure| !figure.has_future);
         let sentences = self.figure.iter().flat_map(Figure::description);
-        let [chart, heads, present] = self.layers.clone().map(Html::from_html_unchecked);
+        let [chart, heads, present] = self.layers.clone();
         html! {
             <div class={format!("board time-view {}", TextRoom::of(&self.lines).class())} data-ended={has_ended.then_some("")} role="group" aria-label={text::DIAGRAM}>
                 { chart }
@@ -180,4 +181,17 @@ impl Draw for Picture {
         let shift = (area.visible_x(now) - area.visible_x(self.drawn_at)) * self.scale;
         set_style(&present, "transform", &format!("translateX({}px)", shift as i32));
     }
+}
+
+fn group(Group { attribute: (name, value), parts }: Group) -> Html {
+    let mut element = VTag::new("g");
+    element.add_attribute(name, value);
+    // Without keys, yew would pair the parts from the end.
+    let keyed = parts.into_iter().enumerate().map(|(key, part)| html! { <key={key}>{ markup(part) }</> });
+    element.add_child(keyed.collect());
+    element.into()
+}
+
+fn markup(svg: String) -> Html {
+    Html::from_html_unchecked(svg.into())
 }

@@ -36,6 +36,7 @@ pub use drawing_area::DrawingArea;
 pub use export::{Origin, export, legend_rows};
 pub use figure::{DrawnFigure, Figure};
 pub use hit_test::{HitTargets, Item, all, beside};
+pub use markup::Group;
 pub use overview::{Column, LanePiece, Overview, OverviewMark};
 pub use story::Story;
 pub use tooltips::{summary, tooltip};

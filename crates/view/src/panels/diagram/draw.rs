@@ -6,7 +6,7 @@ use super::draw_lanes::{self, icon};
 use super::draw_timers;
 use super::drawing_area::{DrawingArea, MessageLine};
 use super::hit_test::Item;
-use super::markup::{Bounds, Words, in_term, path, placed, rect, through};
+use super::markup::{Bounds, Group, Words, in_term, path, placed, rect, through};
 use super::visible_items::VisibleItems;
 use crate::stage::server_shape::{CROSS, SUSPENDED};
 use raftglass_raft::{ServerId, Term};
@@ -19,6 +19,8 @@ pub(crate) const STYLE: &str = include_str!("diagram.css");
 
 /// The number of arrows above which they would hide the lanes, and are faded.
 pub(super) const MAX_CLEAR_ARROWS: usize = 60;
+/// The number of arrows that are replaced together when one of them grows.
+const ARROWS_PER_PART: usize = 8;
 
 /// The choices in which figures, the panel and traces differ.
 #[derive(Clone, Debug, Default)]
@@ -79,19 +81,7 @@ impl Labels {
 /// Renders the content of the diagram's `<svg>`. Nothing but running timers lies beyond the chart's end.
 #[must_use]
 pub fn content(chart: &Chart, area: &DrawingArea, visible: &VisibleItems, options: &Options) -> String {
-    let canvas = Canvas { chart, area, visible, options };
-    let mut labels = Labels::default();
-    let timers = draw_timers::timers(canvas, &mut labels);
-    let arrows = canvas.arrows(&mut labels);
-    let (bands, signs) = (draw_lanes::bands(canvas), draw_lanes::signs(canvas));
-    // The second copy of the lanes lets the arrows only shimmer through, so that the words stay legible.
-    format!(
-        "{}{}{timers}{}{bands}<g class=\"dg-arrows\">{arrows}</g><g class=\"dg-veil\">{bands}</g>{signs}{}",
-        highlight(area, options.selected),
-        axis(area, &options.ticks),
-        canvas.terms(),
-        labels.svg
-    )
+    Canvas { chart, area, visible, options }.groups().iter().map(Group::to_string).collect()
 }
 
 /// Returns the ticks of an axis without folds, whose times are formatted with `label`.
@@ -125,6 +115,27 @@ pub(super) fn highlight(area: &DrawingArea, selected: Option<ServerId>) -> Strin
 }
 
 impl Canvas<'_> {
+    /// Renders the diagram from back to front.
+    pub fn groups(self) -> Vec<Group> {
+        let Canvas { area, options, .. } = self;
+        let mut labels = Labels::default();
+        let timers = draw_timers::timers(self, &mut labels);
+        let [others, shown] = self.arrows(&mut labels);
+        let bands = draw_lanes::bands(self);
+        let mut groups = vec![
+            Group::new("dg-backdrop", [highlight(area, options.selected), axis(area, &options.ticks)]),
+            Group::new("dg-timers", timers),
+            Group::new("dg-bands", [self.terms(), bands.clone()]),
+            others,
+            shown,
+            // The second copy of the lanes lets the arrows only shimmer through, so that the words stay legible.
+            Group::new("dg-veil", [bands]),
+        ];
+        groups.extend(draw_lanes::signs(self));
+        groups.push(Group::new("dg-labels", [labels.svg]));
+        groups
+    }
+
     /// Renders the strip of terms, as in the paper's Figure 5. A term ends once any server has a later one.
     fn terms(&self) -> String {
         if self.area.sizes.strip == 0.0 || self.options.hides_terms {
@@ -194,18 +205,30 @@ impl Canvas<'_> {
         words.map(|words| words.at(&format!("dg-middle {class}"), point, size)).unwrap_or_default()
     }
 
-    fn arrows(&self, labels: &mut Labels) -> String {
+    /// Renders the ordinary arrows, and those that the script shows.
+    fn arrows(&self, labels: &mut Labels) -> [Group; 2] {
+        let arrows = self.visible.arrows.iter().map(|drawn| drawn.what);
+        let (shown, others): (Vec<&Arrow>, Vec<_>) =
+            arrows.partition(|arrow| self.options.shown.contains(&arrow.trip.id));
+        shown.iter().for_each(|arrow| self.add_delay(arrow, labels));
         let fades = self.options.is_crowded || !self.options.shown.is_empty();
-        let (mut others, mut shown) = (String::new(), String::new());
-        for arrow in self.visible.arrows.iter().map(|drawn| drawn.what) {
-            if self.options.shown.contains(&arrow.trip.id) {
-                shown += &self.arrow(arrow, true);
-                self.add_delay(arrow, labels);
-            } else {
-                others += &self.arrow(arrow, false);
-            }
-        }
-        format!("<g class=\"{}\">{others}</g>{shown}", if fades { "dg-faded" } else { "dg-clear" })
+        [
+            Group::new(
+                if fades { "dg-arrows dg-faded" } else { "dg-arrows" },
+                self.arrow_parts(&others, false),
+            ),
+            Group::new("dg-arrows", self.arrow_parts(&shown, true)),
+        ]
+    }
+
+    /// Renders a few neighbours of the same term as one part.
+    fn arrow_parts(&self, arrows: &[&Arrow], are_shown: bool) -> Vec<String> {
+        let part = |arrows: &[&Arrow]| {
+            let svg: String = arrows.iter().map(|arrow| self.arrow(arrow, are_shown)).collect();
+            in_term("dg-messages", arrows[0].trip.term, &svg)
+        };
+        let terms = arrows.chunk_by(|one, next| one.trip.term == next.trip.term);
+        terms.flat_map(|arrows| arrows.chunks(ARROWS_PER_PART)).map(part).collect()
     }
 
     fn arrow(&self, arrow: &Arrow, is_shown: bool) -> String {
@@ -241,7 +264,7 @@ impl Canvas<'_> {
         } else {
             format!(" stroke-dasharray=\"{:.1}\"", 2.0 * pen)
         };
-        let line = format!(
+        format!(
             "<path class=\"dg-arrow\" data-kind=\"{}\" data-id=\"{}\" data-end=\"{end}\" data-from=\"{}\" data-to=\"{}\" \
              stroke-width=\"{:.1}\"{dashes} d=\"{}\"/>{tip}",
             trip.kind.name(),
@@ -250,8 +273,7 @@ impl Canvas<'_> {
             trip.to,
             width * pen,
             through([line.from, line_end])
-        );
-        in_term("dg-message", trip.term, &line)
+        )
     }
 
     /// Writes the time that a delivered message took into the free gap between lanes that is nearest to its receiver.

@@ -2,7 +2,7 @@
 
 use super::chart::{Lane, Mark, MarkKind, MarkSubject, State, Stretch};
 use super::draw::{self, Canvas};
-use super::markup::{Words, in_term, path, placed, rect};
+use super::markup::{Group, Words, in_term, path, placed, rect};
 use raftglass_raft::{Decision, Term, VoteRefusal};
 use raftglass_sim::{Micros, NotificationKind};
 use raftglass_text::panels::diagram::{self as text, Key};
@@ -133,11 +133,11 @@ fn cell_font(band: f64) -> f64 {
 }
 
 /// Renders the signs in all lanes, and then the marks that stand beside or across them.
-pub(super) fn signs(canvas: Canvas) -> String {
-    let mut svg: String = canvas.chart.lanes.iter().map(|lane| LaneSigns { canvas, lane }.draw()).collect();
+pub(super) fn signs(canvas: Canvas) -> impl Iterator<Item = Group> {
+    let lanes = canvas.chart.lanes.iter().map(move |lane| LaneSigns { canvas, lane }.draw());
     let others = canvas.visible.marks.iter().map(|drawn| drawn.what).filter(|mark| !mark.sign.is_in_lane());
-    svg.extend(others.map(|mark| draw::mark(canvas.area, mark.sign, mark.at, mark.server)));
-    format!("<g class=\"dg-marks\">{svg}</g>")
+    let others = others.map(|mark| draw::mark(canvas.area, mark.sign, mark.at, mark.server));
+    lanes.chain([Group::new("dg-marks", others)])
 }
 
 struct LaneSigns<'a> {
@@ -146,11 +146,11 @@ struct LaneSigns<'a> {
 }
 
 impl LaneSigns<'_> {
-    fn draw(&self) -> String {
+    fn draw(&self) -> Group {
         let (area, sizes) = (self.canvas.area, self.canvas.area.sizes);
         let (y, signs, edges) = (area.y(self.lane.server), self.all(), self.edges());
         let violations = self.violations();
-        let mut svg = String::new();
+        let mut parts = Vec::new();
         // The horizontal ranges that the signs take up with their words.
         let mut taken: Vec<(f64, f64)> = Vec::new();
         for (number, sign) in signs.iter().enumerate() {
@@ -197,10 +197,10 @@ impl LaneSigns<'_> {
                 }
             }
             taken.push((left, right));
-            svg += &in_term("dg-sign", sign.term, &inner);
+            parts.push(in_term("dg-sign", sign.term, &inner));
         }
-        svg += &self.heartbeats([taken, violations].concat(), &edges);
-        format!("<g data-signs=\"{}\">{svg}</g>", self.lane.server)
+        parts.push(self.heartbeats([taken, violations].concat(), &edges));
+        Group { attribute: ("data-signs", self.lane.server.to_string()), parts }
     }
 
     /// Returns the horizontal ranges of the violations' icons, from left to right. They lie on top of the signs.

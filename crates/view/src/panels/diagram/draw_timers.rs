@@ -6,10 +6,10 @@ use super::markup::{Bounds, Words, path, through};
 use raftglass_sim::Micros;
 use raftglass_text::panels::diagram as text;
 
-pub(super) fn timers(canvas: Canvas, labels: &mut Labels) -> String {
+pub(super) fn timers(canvas: Canvas, labels: &mut Labels) -> Vec<String> {
     let Canvas { chart, area, .. } = canvas;
     if area.sizes.ramp == 0.0 {
-        return String::new();
+        return Vec::new();
     }
     // The newest timers get their numbers first, and lie on top.
     let wedges = chart.timers.iter().rev().map(|timer| Wedge { canvas, timer });

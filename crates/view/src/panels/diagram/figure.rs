@@ -1,10 +1,10 @@
 //! The time view, which a script chooses with `show diagram`: one moment of its [`Story`] as a figure.
 
 use super::chart::{Arrow, Chart, CountdownEnd, Mark, MarkKind, MarkSubject, State};
-use super::draw::{self, Options, RunningTimers};
+use super::draw::{Canvas, Options, RunningTimers};
 use super::drawing_area::{DrawingArea, Sizes};
 use super::link_brackets::Brackets;
-use super::markup::{Words, path, placed, rect, through};
+use super::markup::{Group, Words, path, placed, rect, through};
 use super::story::{Story, link_delays};
 use super::visible_items::VisibleItems;
 use crate::common::server_names::Names;
@@ -45,7 +45,7 @@ pub struct Figure {
 
 /// A figure that is drawn at a size, in three layers of SVG elements that change at different rates.
 pub struct DrawnFigure {
-    pub chart: String,
+    pub chart: Vec<Group>,
     /// The servers' discs, and the brackets beside them.
     pub heads: String,
     /// The line of the present, with its tag.
@@ -57,7 +57,7 @@ impl DrawnFigure {
     /// Returns all layers as the children of one `<svg>` element.
     #[must_use]
     pub fn svg(&self) -> String {
-        [&*self.chart, &self.heads, &self.present].concat()
+        self.chart.iter().map(Group::to_string).collect::<String>() + &self.heads + &self.present
     }
 }
 
@@ -188,17 +188,19 @@ impl Figure {
         let options = Options { ticks: self.ticks(&area, next_fold), ..self.options.clone() };
         let is_unfolded = |arrow: &Arrow| self.draws_arrow(arrow) && !area.hides(arrow.sent, arrow.over(now));
         let visible = VisibleItems::matching(&self.chart, &area, is_unfolded, |mark| self.draws_mark(mark));
-        let mut svg = String::new();
-        for view in self.servers.iter().filter(|_| self.has_future) {
+        let future = self.servers.iter().filter(|_| self.has_future).map(|view| {
             let lane = (area.y(view.id) - sizes.band / 2.0, sizes.band);
-            svg += &rect("dg-to-come", (area.visible_x(now), area.right()), lane, 4.0);
-        }
-        svg += &draw::content(&self.chart, &area, &visible, &options);
-        svg.extend(area.folds.iter().map(|fold| self.fold(&area, *fold)));
+            rect("dg-to-come", (area.visible_x(now), area.right()), lane, 4.0)
+        });
+        let mut chart = vec![Group::new("dg-future", [future.collect()])];
+        chart.extend(
+            Canvas { chart: &self.chart, area: &area, visible: &visible, options: &options }.groups(),
+        );
+        chart.push(Group::new("dg-folds", area.folds.iter().map(|fold| self.fold(&area, *fold))));
         let head = sizes.left - sizes.label * 0.7 - radius;
         let mut heads = self.brackets.draw(&area, head - radius - 4.0);
         heads.extend(self.servers.iter().map(|view| self.head(view, (head, area.y(view.id)), radius)));
-        DrawnFigure { chart: svg, heads, present: self.present(&area), area }
+        DrawnFigure { chart, heads, present: self.present(&area), area }
     }
 
     /// Returns the drawing area, and the radius of the servers' heads.

@@ -4,9 +4,32 @@ use crate::common::shape::escaped;
 use crate::common::text_width;
 use crate::common::views::term_colour;
 use raftglass_raft::Term;
+use std::fmt::{self, Display};
 
 /// The factor by which the average regular letter is narrower than the bold one that [`text_width`] assumes.
 const REGULAR_WIDTH: f64 = 0.93;
+
+/// A `<g>` element whose content is in parts. A growing picture adds parts at the end and changes few others, so the page
+/// replaces only those.
+#[derive(Clone, Debug)]
+pub struct Group {
+    /// The name and value of the element's only attribute.
+    pub attribute: (&'static str, String),
+    pub parts: Vec<String>,
+}
+
+impl Group {
+    pub(super) fn new(class: &str, parts: impl IntoIterator<Item = String>) -> Group {
+        Group { attribute: ("class", class.into()), parts: parts.into_iter().collect() }
+    }
+}
+
+impl Display for Group {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let ((name, value), content) = (&self.attribute, self.parts.concat());
+        if content.is_empty() { Ok(()) } else { write!(formatter, "<g {name}=\"{value}\">{content}</g>") }
+    }
+}
 
 /// One line of text, with a bold part that may be empty.
 #[derive(Clone, Debug)]
