@@ -99,3 +99,19 @@ test("moving messages, timers and the playhead cause no layout", async (t) => {
   assert.deepEqual((await places()).map((place, index) => place !== before[index]), [true, true, true]);
   assert.equal(await layouts(), count);
 });
+
+test("no :has() rule makes a new element restyle the whole page", async (t) => {
+  const { page, context } = await openDefault(t, "?seed=1&at=1000&paused&panels=details;diagram");
+  await page.locator(".dg-lane").first().waitFor({ state: "attached" });
+  await settled(page);
+  const browser = context.browser();
+  await browser.startTracing(page, { categories: ["disabled-by-default-devtools.timeline.invalidationTracking"] });
+  await page.locator(".flights").evaluate((flights) => {
+    flights.appendChild(document.createElement("div")).className = "marked";
+    return flights.offsetWidth;
+  });
+  const causes = JSON.parse(await browser.stopTracing()).traceEvents.flatMap(({ args }) => args?.data ?? []);
+  assert.ok(causes.some(({ changedPseudo }) => changedPseudo === "has"));
+  const wholeSubtrees = causes.filter(({ reason }) => reason === "Invalidation set invalidates subtree");
+  assert.deepEqual(wholeSubtrees.flatMap(({ selectors }) => selectors.map(({ selector }) => selector)), []);
+});
