@@ -102,7 +102,7 @@ fn the_readme_s_comparisons_follow_from_the_measurements() {
     let lowest = rows.map(|row| ratio(row, 2)).reduce(f64::min).expect("a row");
     assert!(lowest > 1.0, "the core has {lowest} times the rate of raft-rs");
 
-    assert!(readme.contains("a `Handle` is about as fast as openraft"));
+    assert!(readme.contains("the Rust module is about as fast as openraft"));
     for clients in [1, 64, 4096] {
         let rows = speed.lines().filter(|line| line.starts_with(&format!("| {clients} | openraft")));
         let to_fastest = rows.map(|row| ratio(row, 1)).reduce(f64::min).expect("a row");
