@@ -107,7 +107,7 @@ fn a_crash_in_a_write_leaves_the_old_state_or_the_new_one() {
     }
 }
 
-/// Opening removes the padding, so only a later write can replace some of it.
+/// Opening a simulated file removes its padding, so only a later write can replace some of it.
 #[test]
 fn a_crash_in_a_write_into_the_padding_leaves_the_old_state_or_the_new_one() {
     for (seed, operations) in (0..10).flat_map(|seed| [(seed, 0), (seed, 1), (seed, 2)]) {

@@ -29,12 +29,19 @@ impl Writer {
 
     fn open(dir: TestDir) -> Writer {
         let file = LogFile::open(&dir.0).unwrap();
-        let end = fs::read(dir.file("log")).unwrap().len();
+        let end = fs::read(dir.file("log")).unwrap().iter().rposition(|byte| *byte == b'\n').unwrap() + 1;
         Writer { durable: file.recover().unwrap(), file, dir, end }
     }
 
     fn close(self) -> TestDir {
         self.dir
+    }
+
+    /// Opens the file as a crash has left it, with `bytes`.
+    fn reopen_with(self, bytes: &[u8]) -> Writer {
+        let dir = self.close();
+        fs::write(dir.file("log"), bytes).unwrap();
+        Writer::open(dir)
     }
 
     /// Writes an entry whose line ends at each of the offsets `lines`, and a last one so that the write ends at `end`.
@@ -136,6 +143,19 @@ fn any_sectors_of_the_first_write_after_a_start_may_be_lost() {
     assert_eq!(lengths, ALIGNMENTS.map(|alignment| (SECTOR_BYTES + alignment, GROWTH_BYTES)));
 }
 
+#[test]
+fn a_start_after_a_kill_reuses_the_padding() {
+    let restart = |writer: Writer| {
+        let killed = writer.bytes();
+        writer.reopen_with(&killed)
+    };
+    assert_eq!(check_power_losses("reused", SECTOR_BYTES, restart), [(GROWTH_BYTES, GROWTH_BYTES)]);
+
+    let mut writer = Writer::create("reused");
+    writer.write(&[], 700);
+    assert_eq!(fs::read(restart(writer).close().file("log")).unwrap().len(), 700);
+}
+
 /// The write may have been acknowledged, although a power loss has kept the header from recording it.
 #[test]
 fn padding_does_not_excuse_damage_in_the_last_write() {
@@ -180,18 +200,21 @@ fn zeros_in_place_of_a_flushed_write_are_not_padding() {
 
 #[test]
 fn a_shorter_write_leaves_nothing_of_a_torn_one() {
-    let mut writer = Writer::create("stale");
-    writer.write(&[], SECTOR_BYTES);
-    let before = writer.bytes();
-    writer.write(&[], 2 * GROWTH_BYTES - 1);
-    let torn = [&before[..2 * SECTOR_BYTES], &writer.bytes()[2 * SECTOR_BYTES..]].concat();
-    let dir = writer.close();
-    fs::write(dir.file("log"), torn).unwrap();
+    // Either the first sector is lost, or all that follow a complete line.
+    for lost in [SECTOR_BYTES..2 * SECTOR_BYTES, 4 * SECTOR_BYTES..2 * GROWTH_BYTES] {
+        let mut writer = Writer::create("stale");
+        writer.write(&[], SECTOR_BYTES);
+        let header = writer.header();
+        writer.write(&[4 * SECTOR_BYTES], 2 * GROWTH_BYTES - 1);
+        let mut torn = writer.bytes();
+        torn[..header.len()].copy_from_slice(&header);
+        torn[lost].fill(0);
 
-    let mut writer = Writer::open(dir);
-    writer.write(&[], 3 * SECTOR_BYTES);
-    assert!(writer.bytes()[writer.end..].iter().all(|byte| *byte == 0));
-    assert_eq!(recover(&writer.bytes()), Ok((writer.durable.clone(), writer.end)));
+        let mut writer = writer.reopen_with(&torn);
+        writer.write(&[], 3 * SECTOR_BYTES);
+        assert!(writer.bytes()[writer.end..].iter().all(|byte| *byte == 0));
+        assert_eq!(recover(&writer.bytes()), Ok((writer.durable.clone(), writer.end)));
+    }
 }
 
 #[test]

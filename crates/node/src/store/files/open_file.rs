@@ -37,6 +37,13 @@ impl OpenFile {
         Ok(())
     }
 
+    /// Takes over the zeros from byte `end` on, which a killed process has left. Freeing their blocks would slow
+    /// the start.
+    pub(super) fn reuse_padding(&mut self, end: u64) -> io::Result<()> {
+        self.padding = end..self.file.metadata()?.len();
+        Ok(())
+    }
+
     /// Appends `bytes` without padding, and flushes them.
     pub(super) fn append(&mut self, bytes: &[u8]) -> io::Result<()> {
         self.remove_padding()?;
@@ -111,7 +118,7 @@ impl OpenFile {
 
 impl Drop for OpenFile {
     fn drop(&mut self) {
-        // If this fails, the next start removes the padding.
+        // If this fails, the next start reuses the padding.
         let _ = self.remove_padding();
     }
 }

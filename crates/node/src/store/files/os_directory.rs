@@ -154,6 +154,10 @@ impl Directory for OsDirectory {
         self.file_handle(name)?.append_padded(end, bytes)
     }
 
+    fn reuse_padding(&mut self, name: &str, end: u64) -> io::Result<()> {
+        self.file_handle(name)?.reuse_padding(end)
+    }
+
     fn cut(&mut self, name: &str, length: u64) -> io::Result<()> {
         self.file_handle(name)?.cut(length)
     }

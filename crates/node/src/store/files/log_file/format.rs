@@ -73,6 +73,8 @@ pub(super) struct Content {
     pub(super) durable: Durable,
     /// End of the last complete write.
     pub(super) end: End,
+    /// Whether anything but zeros follows `end`.
+    pub(super) has_torn_write: bool,
     /// Whether the header records the number of bytes known to be flushed. Format version 1 does not.
     pub(super) has_flushed_length: bool,
     /// The server that owns the file, if the header records one.
@@ -99,6 +101,7 @@ pub(super) fn parse_file(
     let (mut durable, mut covers_other) = (DurableId::default(), other.is_none());
     let (mut log, mut pending) = (Log::default(), Vec::new());
     let End { mut offset, mut sum } = valid_end;
+    let mut has_torn_write = false;
     for number in 2.. {
         line.clear();
         file.read_until(b'\n', &mut line)?;
@@ -110,6 +113,7 @@ pub(super) fn parse_file(
                 let mut rest = line;
                 file.read_to_end(&mut rest)?;
                 if rest.is_empty() || is_torn_write(&rest, valid_end.offset, offset, sum) {
+                    has_torn_write = offset > valid_end.offset || rest.iter().any(|byte| *byte != 0);
                     break;
                 }
             }
@@ -142,7 +146,7 @@ pub(super) fn parse_file(
     }
     let durable = Durable::recovered(durable.term, durable.vote, log);
     let Header { has_flushed_length, owner, .. } = header;
-    Ok(Ok(Content { durable, end: valid_end, has_flushed_length, owner, covers_other }))
+    Ok(Ok(Content { durable, end: valid_end, has_torn_write, has_flushed_length, owner, covers_other }))
 }
 
 /// Returns whether a server with `state` and `log` may have been in the state `other` earlier.
