@@ -10,6 +10,10 @@ use std::sync::{Arc, Mutex, Weak};
 /// if it is blocked, its full queue stops the connections.
 const MAX_WAITING_COMMANDS: usize = 1024;
 
+/// Number of uncommitted entries from which new commands wait for the previous batch. Under a lighter load, waiting saves
+/// few messages, and the followers' disks would be idle until the next batch reaches them.
+const MIN_UNCOMMITTED_TO_WAIT: u64 = 16;
+
 /// Commands, each with its client.
 type Commands<C> = Vec<(Vec<u8>, C)>;
 
@@ -49,15 +53,17 @@ impl<C> NextBatch<C> {
         mem::take(&mut lock(&self.commands))
     }
 
-    /// Proposes the commands, unless the leader is still storing the previous batch. Its disk could not begin to
-    /// write them yet, so they wait for others to share that write with.
+    /// Proposes the commands, unless a loaded leader is still storing the previous batch. Its disk could not begin
+    /// to write them yet, so they wait for others to share that write with.
     pub(super) fn propose_if_due<H: Transport + Disk + Clock, S: Service>(
         &mut self,
         node: &mut Node<H, S, impl From<C>>,
     ) {
-        let is_storing = self.previous.is_some_and(|entry| node.is_storing(entry));
+        let uncommitted = node.raft().log().last_index().0.saturating_sub(node.raft().commit_index().0);
+        let may_wait = uncommitted >= MIN_UNCOMMITTED_TO_WAIT
+            && self.previous.is_some_and(|entry| node.is_storing(entry));
         // Commands that would be refused do not wait, which also limits the size of the batch.
-        if is_storing && node.can_propose() && lock(&self.commands).len() <= node.room().commands {
+        if may_wait && node.can_propose() && lock(&self.commands).len() <= node.room().commands {
             return;
         }
         self.propose(node);

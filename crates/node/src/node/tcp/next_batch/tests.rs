@@ -78,6 +78,14 @@ impl Cluster {
         self.replies.extend(self.servers[0].turn().unwrap());
     }
 
+    /// Passes in a batch of clients 0 to 15, which is just large enough for later commands to wait.
+    fn load(&mut self) {
+        for client in 0..15 {
+            let _ = self.batch.sender().push(b"command".into(), client);
+        }
+        self.ask([15]);
+    }
+
     /// Passes in one command of each client, each in an iteration of its own.
     fn ask(&mut self, clients: impl IntoIterator<Item = usize>) {
         for client in clients {
@@ -121,12 +129,20 @@ fn done(clients: impl IntoIterator<Item = usize>) -> Replies<usize, ()> {
 #[test]
 fn commands_share_the_write_after_the_current_one() {
     let mut cluster = Cluster::new();
-    cluster.ask(0..10);
-    assert_eq!((cluster.uncommitted(), cluster.writes_and_packets()), (1, (1, 2)));
+    cluster.load();
+    cluster.ask(16..30);
+    assert_eq!((cluster.uncommitted(), cluster.writes_and_packets()), (16, (1, 2)));
     cluster.complete_write();
-    assert_eq!((cluster.uncommitted(), cluster.writes_and_packets()), (10, (1, 4)));
+    assert_eq!((cluster.uncommitted(), cluster.writes_and_packets()), (30, (1, 4)));
     cluster.exchange_packets();
-    assert_eq!(cluster.replies, done(0..10));
+    assert_eq!(cluster.replies, done(0..30));
+}
+
+#[test]
+fn commands_do_not_wait_under_a_light_load() {
+    let mut cluster = Cluster::new();
+    cluster.ask(0..20);
+    assert_eq!((cluster.uncommitted(), cluster.writes_and_packets()), (16, (16, 32)));
 }
 
 #[test]
@@ -147,25 +163,33 @@ fn lone_command_never_waits() {
 #[test]
 fn followers_commit_while_the_disk_of_the_leader_is_stalled() {
     let mut cluster = Cluster::new();
-    cluster.ask(0..10);
+    cluster.load();
+    cluster.ask(16..30);
+    // These keep the leader loaded, and are not part of the first round trip.
+    let first_round = mem::take(&mut cluster.leader().host().sent);
+    cluster.leader().propose_all((100..116).map(|client| (*b"from a handle", client)));
+    cluster.turn();
+    let second_round = mem::replace(&mut cluster.leader().host().sent, first_round);
     cluster.exchange_packets();
+    assert_eq!(cluster.uncommitted(), 30);
+    cluster.leader().host().sent.splice(..0, second_round);
     cluster.exchange_packets();
-    assert_eq!(cluster.replies, done(0..10));
+    assert_eq!(cluster.replies, done((0..16).chain(100..116).chain(16..30)));
 }
 
 /// A handle proposes directly, and sizes its batches by the node's room.
 #[test]
 fn handle_and_waiting_commands_do_not_delay_each_other() {
     let mut cluster = Cluster::new();
-    cluster.ask([0]);
+    cluster.load();
     let room = cluster.leader().room().commands;
-    cluster.ask(1..10);
+    cluster.ask(16..30);
     assert_eq!(cluster.leader().room().commands, room);
-    cluster.leader().propose(*b"from a handle", 10);
+    cluster.leader().propose(*b"from a handle", 30);
     cluster.turn();
-    assert_eq!((cluster.uncommitted(), cluster.writes_and_packets()), (2, (2, 4)));
+    assert_eq!((cluster.uncommitted(), cluster.writes_and_packets()), (17, (2, 4)));
     cluster.complete_write();
-    assert_eq!(cluster.uncommitted(), 11);
+    assert_eq!(cluster.uncommitted(), 31);
 }
 
 #[test]
@@ -179,22 +203,24 @@ fn command_beyond_the_limit_is_refused_at_once() {
 #[test]
 fn waiting_command_is_redirected_during_a_transfer() {
     let mut cluster = Cluster::new();
-    cluster.ask(0..2);
+    cluster.load();
+    cluster.ask([16]);
     cluster.leader().transfer_leadership(id(2)).unwrap();
     cluster.turn();
-    assert_eq!(cluster.replies, [(1, Reply::Redirect(Some(id(2))))]);
+    assert_eq!(cluster.replies, [(16, Reply::Redirect(Some(id(2))))]);
 }
 
 #[test]
 fn waiting_command_is_redirected_when_the_leader_steps_down() {
     let mut cluster = Cluster::new();
-    cluster.ask(0..2);
+    cluster.load();
+    cluster.ask([16]);
     while cluster.leader().raft().is_leader() {
         cluster.leader().host().now += Duration::from_millis(50);
         cluster.turn();
     }
     cluster.turn();
-    assert_eq!(cluster.replies, [(1, Reply::Redirect(None))]);
+    assert_eq!(cluster.replies, [(16, Reply::Redirect(None))]);
 }
 
 #[test]
