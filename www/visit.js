@@ -1,20 +1,23 @@
-// What the first paint depends on: the language, and whether this is a first visit, which sees the still picture. Both go on the
-// root element. The browser waits for this script, so all else is in www/boot.js.
+// Sets the root element's language and theme, and marks a first visit, which sees the still picture. This script blocks the
+// first paint, so everything else is in www/boot.js.
 
 "use strict";
 
-// A scope of its own: it is no module, since modules run only after the page is parsed.
+// The block keeps the names local. A module would run only after the page is parsed.
 {
   /** The settings of the host page: see src/page/common/browser/host_settings.rs. */
   const context = new URLSearchParams(window.name);
 
-  /** Which languages are wanted, the dearest first: by the address, by what was chosen before (src/page/common/languages.rs), by the element's page, by the browser. */
+  /**
+   * Returns the requested language tags in order of priority: the URL's, the stored choice (src/page/common/languages.rs),
+   * the host page's, and the browser's.
+   */
   function wanted() {
     return /** @type {string[]} */ ([new URLSearchParams(location.search).get("lang"), remembered(), context.get("lang"), ...preferred()].filter(Boolean));
   }
 
   /**
-   * The first of them that www/boot.js speaks; the program may speak another one.
+   * Returns the first language for which www/boot.js has texts. The program may have more translations.
    * @param {string[]} wanted
    */
   function language(wanted) {
@@ -24,8 +27,8 @@
   }
 
   /**
-   * What the browser prefers. Who reads traditional Chinese is better served by the next language than by simplified
-   * characters; browsers add a plain "zh" after "zh-TW", which is no wish of its own.
+   * Returns the browser's languages without traditional Chinese, whose readers get their next language instead of simplified
+   * characters. Browsers add a plain "zh" after "zh-TW", so that is dropped too.
    */
   function preferred() {
     /** @param {string} tag */
@@ -52,7 +55,7 @@
     }
   }
 
-  /** Whether somebody comes for the first time, and for nothing in particular: then the introduction comes. */
+  /** Returns whether the introduction will start: no run is stored, and the URL has no parameters. */
   function isFirstVisit() {
     try {
       return parent === window && !location.search && !location.hash && !localStorage.getItem("raftglass/last");
