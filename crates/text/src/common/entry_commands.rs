@@ -1,7 +1,7 @@
 //! Formats the commands of log entries, in full and abbreviated.
 
 use crate::Label;
-use raftglass_node::kv::{Proposal, RequestTag};
+use raftglass_node::kv::{Command, Proposal, RequestTag};
 use raftglass_raft::Payload;
 
 /// Returns the command of a log entry as text, or “no-op”.
@@ -17,12 +17,16 @@ pub fn command(payload: &Payload) -> String {
 ///
 /// A text that only resembles a command, such as `x=7`, has no effect and is put in quotation marks.
 ///
-/// A client's tag is omitted. The text is truncated to a [`display_width`] of `max_width`, and is empty if
+/// A client's tag is omitted, and so are the quotation marks around a key or value. The text is truncated to a [`display_width`] of `max_width`, and is empty if
 /// not even one character fits.
 pub fn command_in_short(payload: &Payload, max_width: usize) -> String {
     let full = command(payload);
+    let unquoted = unquoted_words(&full);
     let tagged = full.split_once(' ').filter(|(tag, _)| tag.parse::<RequestTag>().is_ok());
-    let words: Vec<&str> = tagged.map_or(&*full, |(_, command)| command).split(' ').collect();
+    let words: Vec<&str> = match &unquoted {
+        Some(words) => words.iter().map(String::as_str).collect(),
+        None => tagged.map_or(&*full, |(_, command)| command).split(' ').collect(),
+    };
     let is_plain = |word: &&str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_alphanumeric());
     let short = match words[..] {
         // Plain words need no parser, which would be slow for every cell.
@@ -36,6 +40,24 @@ pub fn command_in_short(payload: &Payload, max_width: usize) -> String {
         _ => words.join(" "),
     };
     cut_to_width(short, max_width)
+}
+
+/// Returns the words of a valid command that contains quotation marks. Returns `None` if a word would be unreadable
+/// without them: if it is empty, has a space at one end, or has a control character.
+fn unquoted_words(text: &str) -> Option<Vec<String>> {
+    if !text.contains('"') {
+        return None;
+    }
+    let words = match text.parse::<Proposal>().ok()?.command {
+        Command::Set { key, value } => vec!["set".into(), key, value],
+        Command::Get { key } => vec!["get".into(), key],
+        Command::Del { key } => vec!["del".into(), key],
+        Command::Incr { key } => vec!["incr".into(), key],
+        Command::Cas { key, old, new } => vec!["cas".into(), key, old, new],
+    };
+    let is_readable =
+        |word: &String| !word.is_empty() && word.trim() == word && !word.contains(char::is_control);
+    words.iter().all(is_readable).then_some(words)
 }
 
 /// Truncates a text as [`command_in_short`] does.
@@ -90,7 +112,10 @@ mod tests {
             ("cas x 5 6", "x:5→6"),
             ("set colour red", "colou…"),
             ("c1#3 incr x", "x+1"),
-            ("c2#2 set x \"a b\"", "set x…"),
+            ("c2#2 set x \"a b\"", "x=a b"),
+            ("set x \"hi!\"", "x=hi!"),
+            ("incr \"a b\"", "a b+1"),
+            ("set x \"\"", "x=\"\""),
             ("hello", "hello"),
             ("x=7", "“x=7”"),
             ("c1#3 x+1", "“x+1”"),
