@@ -7,7 +7,8 @@ use std::rc::Rc;
 /// A summary of a run's violations, grouped by safety property.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct SafetyStatus {
-    /// The violated properties, in the order of their first violations.
+    /// The violated properties: that of the violation at which the run stops, and then the others in the order of their
+    /// first violations.
     pub broken: Rc<[ViolatedProperty]>,
     /// The violations from which `broken` was computed.
     violations: Rc<[Violation]>,
@@ -33,6 +34,10 @@ impl SafetyStatus {
                 Some(known) => known.times += 1,
                 None => broken.push(ViolatedProperty { first: *violation, times: 1 }),
             }
+        }
+        let gravest = Violation::gravest(violations).map(|violation| violation.invariant);
+        if let Some(position) = broken.iter().position(|broken| Some(broken.first.invariant) == gravest) {
+            broken[..=position].rotate_right(1);
         }
         *self = SafetyStatus { broken: broken.into(), violations: violations.into() };
         true
@@ -96,6 +101,20 @@ mod tests {
         assert_eq!(status.of(Invariant::ElectionSafety), None);
         let times: usize = status.broken.iter().map(|broken| broken.times).sum();
         assert_eq!(times, world.violations().len());
+    }
+
+    #[test]
+    fn violation_that_stops_the_run_is_listed_first() {
+        let script = Script::parse(SCRIPT).unwrap();
+        let mut world = script.world().unwrap();
+        let mut status = SafetyStatus::default();
+        let mut player = ScriptPlayer::new(&script);
+        while player.run(1, &mut world) {
+            status.refresh(&world);
+            let stopped_by = Violation::gravest(world.violations()).map(|violation| violation.invariant);
+            assert_eq!(status.broken.first().map(|broken| broken.first.invariant), stopped_by);
+        }
+        assert_ne!(status.broken[0].first, world.violations()[0]);
     }
 
     #[test]
