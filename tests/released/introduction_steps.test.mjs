@@ -17,8 +17,13 @@ test("an introduction continues at its step, with its answer and its earlier ste
   }
 });
 
-test("it has ended once the run was opened without it, as earlier releases do", async (t) => {
+test("it also continues on a later visit", async (t) => {
   const { page } = await openStored(t, local, "");
+  await page.locator(".introduction").getByText(/You said it is lost\. S\d has crashed/).waitFor();
+});
+
+test("it has ended once the run was opened without it, as earlier releases do", async (t) => {
+  const { page } = await openStored(t, local, "?speed=1");
   const cluster = new Cluster(page);
   await cluster.drawn();
   await page.reload();

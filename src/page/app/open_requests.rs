@@ -263,6 +263,7 @@ impl App {
         self.navigation.on_opened(session.run(), script.as_ref().is_some_and(|start| start.task.is_some()));
         // A script controls playback itself.
         let playing = autoplay && script.is_none() && session.persistence() != opening::STORAGE_FULL;
+        let resumes_introduction = starts_introduction || is_reload;
         let starts_introduction = starts_introduction && is_new;
         let playback = Playback::new(playing && !starts_introduction, self.speed);
         let mut run = OpenRun::new(session, playback, self.layout, self.panels_open, self.on.clone());
@@ -271,7 +272,7 @@ impl App {
         if starts_introduction {
             run.start_introduction();
         } else if matches!(request.source, RunSource::Visit) {
-            run.resume_introduction(is_reload);
+            run.resume_introduction(resumes_introduction);
         }
         for notice in run.opening_notices().into_iter().flatten() {
             self.run_notices.push(notice.clone());

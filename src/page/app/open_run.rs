@@ -95,6 +95,8 @@ pub struct OpenRun {
     forbidden: Vec<&'static str>,
     /// The panel to scroll to after the next render. On a phone, the docks are below the bar.
     revealed_panel: Option<Panel>,
+    /// The CSS selector of the part of that panel to scroll to.
+    revealed_section: Option<&'static str>,
     dock_sizes: DockSizes,
     /// Whether the resize handles have to measure the docks (panel areas) again.
     docks_changed: bool,
@@ -203,6 +205,7 @@ impl OpenRun {
             panels_open,
             forbidden: Vec::new(),
             revealed_panel: None,
+            revealed_section: None,
             dock_sizes: DockSizes::default(),
             docks_changed: true,
             stage: NodeRef::default(),

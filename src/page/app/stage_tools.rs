@@ -8,7 +8,6 @@ use crate::page::common::message::tools::PresenterMsg;
 use crate::page::common::message::{Msg, Selection, StageMsg, ToolMsg};
 use crate::page::common::tool_response::Response;
 use crate::page::embedding::presenter::Presenter;
-use crate::page::learn::introduction;
 use crate::page::panels::dock::sizes::docks_are_beside_stage;
 use crate::page::panels::network::NetworkPanel;
 use crate::page::panels::panel::{PanelContext, PanelState as _};
@@ -149,7 +148,6 @@ impl StageTools {
             Slot::Timeline(timeline) => timeline.view(on),
             Slot::TimelineNotice(timeline) => timeline.banner(on),
             Slot::Violation(safety) => safety::banner(safety, on),
-            Slot::ArticleLink => introduction::article_link(),
             Slot::Selection => {
                 self.card.view(scene.is_some_and(|scene| scene.forbidden.is_some()), prompted, on)
             }

@@ -136,8 +136,6 @@ pub enum Slot<'a> {
     Violation(&'a SafetyStop),
     /// The banner of a run from a link or file.
     SharedRun,
-    /// The link to the article, at the end of the introduction.
-    ArticleLink,
     /// The card of a lesson, challenge or exam question.
     TaskCard,
     /// The buttons and goals of a playable figure.

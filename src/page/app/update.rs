@@ -89,8 +89,10 @@ impl App {
                 // Without a run, a call from the host page still needs a render, after which it is answered.
                 let Some(run) = &mut self.run else { return matches!(run_msg, Msg::Tool(_)) };
                 let (panels, speed) = ((run.layout, run.panels_open), run.playback.fixed_speed());
-                let needs_views = matches!(run_msg, Msg::Select(_) | Msg::ShowPanel(_) | Msg::TogglePanels)
-                    || run.must_defer(&run_msg);
+                let needs_views = matches!(
+                    run_msg,
+                    Msg::Select(_) | Msg::ShowPanel(_) | Msg::ShowSection(..) | Msg::TogglePanels
+                ) || run.must_defer(&run_msg);
                 let changed = run.handle_message(run_msg);
                 if (run.layout, run.panels_open) != panels {
                     preferences::save_panels(&run.layout, run.panels_open, &self.options);

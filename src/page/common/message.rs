@@ -72,6 +72,8 @@ pub enum Msg {
     Hover(Option<(ServerId, Index)>),
     /// Opens the panels, with this one in front in its dock (the panel area beside or below the cluster).
     ShowPanel(Panel),
+    /// Shows a panel, scrolled to the element that matches this CSS selector.
+    ShowSection(Panel, &'static str),
     /// Brings a panel to the front of its dock, but leaves the panels closed if they are.
     RaisePanel(Panel),
     /// Opens or closes the panels (*Inspect*).

@@ -1,6 +1,7 @@
 //! The card of the introduction, which a first visit shows.
 
 use super::card::shows_links;
+use crate::page::common::dom::query::is_in_iframe;
 use crate::page::common::dom::single_file;
 use crate::page::common::message::Msg;
 use crate::page::common::message::open_request::{OpenOptions, OpenRequest, RunSource};
@@ -19,11 +20,12 @@ pub fn restart_msg() -> Msg {
     OpenRequest { source: RunSource::New(Rc::new(setup)), options }.into()
 }
 
-/// Renders the link to the article. The single file does not contain the article.
-pub fn article_link() -> Html {
+/// Renders the link to the article, which the single file does not contain. It opens in this tab, because in a second one
+/// the article's links to the web app would find the run locked.
+fn article_link() -> Html {
     html! {
         if shows_links() && !single_file::is_active() {
-            <a class="article-link" href={article_path()} target="_blank">{ text::ARTICLE }</a>
+            <a class="article-link" href={article_path()} target={is_in_iframe().then_some("_blank")}>{ text::ARTICLE }</a>
         }
     }
 }
@@ -41,14 +43,12 @@ pub struct IntroductionCard {
     pub guess: Option<bool>,
     /// The label of the button that opens the first lesson, at the last step.
     pub lesson: Option<AttrValue>,
-    /// The link to the article, at the last step.
-    pub article: Html,
     pub on: Callback<Msg>,
 }
 
 impl Part for IntroductionCard {
     fn view(&self) -> Html {
-        let IntroductionCard { moment, last, beat, can_go_back, guess, lesson, article, on } = self;
+        let IntroductionCard { moment, last, beat, can_go_back, guess, lesson, on } = self;
         let button = |class: &'static str, label: AttrValue, key: Option<&'static str>, msg: Msg| {
             html! {
                 <button type="button" {class} aria-keyshortcuts={key} data-action={msg.action()} onclick={on_click(on, msg)}>
@@ -76,14 +76,18 @@ impl Part for IntroductionCard {
             ),
             _ => (button("main", next.into(), None, Msg::IntroductionNext), Html::default()),
         };
+        // The first steps advance by themselves, so the headline and the link stay until the reader has acted.
+        let is_opening = matches!(moment, Moment::NoLeader | Moment::Election(..) | Moment::Ready(_));
         html! {
             <section class="introduction" aria-label={text::INTRODUCTION}>
+                if is_opening {
+                    <h2>{ text::HEADLINE }</h2>
+                }
                 <p class="lesson-place">
-                    if *moment == Moment::NoLeader {
-                        <b>{ text::PITCH }</b>
-                    }
                     <span>{ text::progress(moment.step(), last.step()) }</span>
-                    { article.clone() }
+                    if is_opening || moment == last {
+                        { article_link() }
+                    }
                 </p>
                 <p class="says" aria-live="polite">
                     if let Some(lost) = *guess {

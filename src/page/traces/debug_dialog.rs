@@ -17,6 +17,7 @@ pub fn view(on: &Callback<Msg>) -> Html {
         <section class="debugging" aria-labelledby="dialog-title">
             { dialog_header(text::DEBUG, on) }
             <p>{ text::DEBUG_ABOUT }</p>
+            <p class="hint">{ text::OTHER_LANGUAGES }</p>
             <div class="share-file">
                 { Button::new(text::OPEN_EXAMPLE, ImportMsg::OpenExample.into()).primary().view(on) }
                 { file_picker(text::OPEN_TRACE, on) }

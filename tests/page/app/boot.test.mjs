@@ -77,19 +77,19 @@ test("a first visit sees the servers before the program is there, and then the c
   const before = (page) => page.route(isWasmUrl, async (route) => { await held; await route.continue(); });
   const { page } = await openPage(t, { before, ready: "loading" });
   const still = page.locator("#still");
-  await still.getByText("Five servers keep one value").waitFor();
+  await still.getByText("Five servers run Raft").waitFor();
   assert.equal(await still.locator(".ring:visible .server").count(), 5);
   letGo();
   await bootState(page, "running");
   assert.equal(await still.count(), 0);
-  await page.locator(".introduction").getByText("Five servers keep one value").waitFor();
+  await page.locator(".introduction").getByText("Five servers run Raft").waitFor();
 });
 
 test("the still picture does not wait for the loader", async (t) => {
   const { page, url } = await openPage(t, { query: "?servers=3&persist=none" });
   await page.route("**/boot-*.js", () => {});
   await page.goto(url.split("?")[0], { waitUntil: "commit" });
-  await page.locator("#still").getByText("Five servers keep one value").waitFor();
+  await page.locator("#still").getByText("Five servers run Raft").waitFor();
   assert.equal(await page.locator("#still .ring:visible .server").count(), 5);
 });
 

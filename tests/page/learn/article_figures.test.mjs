@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { PHONE, open, store, visit } from "../harness/article.mjs";
 import { violations } from "../harness/axe.mjs";
 import { advanceUntil, passing } from "../harness/frames.mjs";
+import { layoutFaults } from "../harness/layout.mjs";
 import { soon } from "../harness/soon.mjs";
 
 const labels = (page) => page.locator("#two-majorities .sides").allTextContents();
@@ -96,3 +97,45 @@ test("the word stays in sight in the logs after several reloads", async (t) => {
     assert.ok(word.x >= logs.x && word.x + word.width <= logs.x + logs.width);
   }
 });
+
+test("Pull the plug has the ground of the other figures, and fits on a phone with its button and task", async (t) => {
+  const { page } = await open(t, "index.html", { context: PHONE });
+  const ground = async (section) => {
+    const frame = await visit(page.locator(`${section} > figure`));
+    return frame.locator("main").evaluate((main) => getComputedStyle(main).backgroundColor);
+  };
+  const other = await ground("#fsync");
+  await soon(() => ground("#disk"), other);
+  const { y, height } = await page.locator("#disk > figure").boundingBox();
+  assert.ok(y >= 0 && y + height <= PHONE.viewport.height, `from ${y}, ${height} px high`);
+  await page.locator("#disk figcaption").getByText("Cut the power").waitFor();
+  assert.deepEqual(await layoutFaults(await visit(page.locator("#disk > figure"))), []);
+});
+
+test("Pull the plug uses only words of the article, and shows a word with a space on the disks", async (t) => {
+  const { page } = await open(t, "index.html");
+  const watch = async (word, until) => {
+    const frame = await visit(page.locator("#disk > figure"));
+    const isDone = async () => {
+      const text = await frame.locator("main").innerText();
+      assert.doesNotMatch(text, /[a-z]Index|lastApplied|localStorage|Figure 2|§/);
+      return until.test(text);
+    };
+    await soon(isDone, true, passing(page));
+    await soon(() => frame.locator(".logs .entry-command", { hasText: `x=${word}` }).count(), 3);
+  };
+  await watch("hello", /is committed/);
+  await store(page, "a b");
+  await watch("a b", /is committed|commits/);
+  await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Reload this page" }).click()]);
+  await watch("a b", /again on S1, S2 and S3/);
+});
+
+for (const file of ["index.html", "zh.html"]) {
+  test(`the ending of ${file} leads to Write Raft and names the lab`, async (t) => {
+    const { page } = await open(t, file);
+    assert.match(await page.locator("footer").innerText(), /raftglass lab/);
+    await page.locator("footer a[href*=write]").click();
+    await page.locator(".workbench").waitFor();
+  });
+}

@@ -72,11 +72,12 @@ test("Learn opens with the focus on Continue, and shows Write Raft on a phone wi
 test("Continue passes a step that was skipped or left out", async (t) => {
   const { page } = await openCluster(t, { query: `?learn&speed=10#learned=${ELECTION_LESSONS}` });
   await continues(page, "Continue 1.4 Questions: Elections");
-  await learn(page).getByRole("button", { name: "Skip for now" }).click();
+  await learn(page).getByRole("button", { name: "Skip these questions" }).click();
   await continues(page, "Continue 1.5 Break this Raft: a late vote");
   await page.reload();
   await bootState(page, "running");
   await continues(page, "Continue 1.5 Break this Raft: a late vote");
+  await learn(page).getByRole("button", { name: "Skip this challenge" }).waitFor();
 
   await openFromLearn(page, "A leader in a minority");
   await new Student(page).finishTask();
@@ -101,7 +102,7 @@ test("a link of release 0.2.0 counts, and a new one also carries the position an
   const { page } = await openCluster(t, { query: `?learn#learned=${ELECTION_LESSONS}.elect-s3*2.figure-8@4-1.timing~2~110` });
   await learn(page).getByText("4 of 30 done").waitFor();
   await continues(page, "Continue at step 4 3.2 Figure 8: a majority is not enough");
-  await learn(page).getByRole("button", { name: "Skip for now" }).click();
+  await learn(page).getByRole("button", { name: "Skip this lesson" }).click();
   await learn(page).getByText("Continue on another device").click();
   const { hash } = new URL(await learn(page).getByRole("textbox").inputValue());
 

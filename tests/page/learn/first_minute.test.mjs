@@ -11,6 +11,9 @@ import { openCluster } from "../harness/open.mjs";
 import { soon } from "../harness/soon.mjs";
 import { arcOffsets } from "../harness/timers.mjs";
 
+/** The options for a test that opens the article, whose figures are frames. */
+const ARTICLE = { policy: { "frame-src": "'self'" } };
+
 const introduction = (page) => page.getByRole("region", { name: "Introduction" });
 const next = (page) => introduction(page).locator("button.main").last();
 
@@ -55,7 +58,7 @@ async function answer(page, name) {
 
 test("Next leads to a question that the run answers, and then to the stage with its actions", async (t) => {
   const { page, cluster } = await openCluster(t);
-  await page.getByText("Watch a real Raft cluster").waitFor();
+  await page.getByRole("heading", { name: "How do servers agree, even when some crash?" }).waitFor();
   assert.equal(leaderOf(await cluster.view()), undefined);
   assert.deepEqual(await violations(page), []);
   for (const hidden of [".side", ".strip", ".transport", ".command"]) {
@@ -77,7 +80,7 @@ test("Next leads to a question that the run answers, and then to the stage with 
   assert.match(await page.locator(".sender.done .client-outcome").last().textContent(), /^read 5 · \d+ ms$/);
   assert.equal(await introduction(page).getByText("8 of 11").count(), 1);
   assert.equal((await page.locator(".ring").boundingBox()).height, ring.height, "the ring has another size");
-  await until(page, /reload this page.*localStorage/);
+  await until(page, /localStorage.*reload this page/);
   await Promise.all([page.waitForEvent("load"), cluster.button("Reload this page").click()]);
   await introduction(page).getByText("Power cut").waitFor();
   await advance(page, 4_000, 100);
@@ -240,7 +243,7 @@ for (const input of ["keyboard", "touch"]) {
 }
 
 test("Skip shows the whole page at once, and who comes again is not introduced again", async (t) => {
-  const { page, cluster, url } = await openCluster(t);
+  const { page, cluster } = await openCluster(t);
   await page.getByRole("button", { name: "Skip" }).click();
   await free(page, cluster);
   await page.reload();
@@ -256,11 +259,65 @@ test("Skip shows the whole page at once, and who comes again is not introduced a
   await page.keyboard.press("?");
   await page.getByRole("dialog").getByRole("button", { name: "Show the introduction again" }).click();
   await sentence(page, "nothing yet");
-  // Nor who has left in the middle, and comes again.
-  await page.goto("about:blank");
-  await page.goto(url);
-  await cluster.drawn();
-  assert.equal(await introduction(page).count(), 0);
+});
+
+test("a later visit continues an unfinished introduction, unless its URL asks for something else", async (t) => {
+  const { page, cluster, url } = await openCluster(t);
+  const visitAgain = async (query = "") => {
+    await page.goto("about:blank");
+    await page.goto(url + query);
+    await cluster.drawn();
+  };
+  await until(page, /ran out first/);
+  for (let visits = 0; visits < 2; visits += 1) {
+    await visitAgain();
+    await introduction(page).getByText("2 of 11").waitFor();
+  }
+  await until(page, /Is the value lost/);
+  assert.equal(leaderOf(await cluster.view()).term, 1, "the visits have restarted no server");
+  for (const query of ["?learn", ""]) {
+    await visitAgain(query);
+    await rendered(page);
+    assert.equal(await introduction(page).count(), 0);
+  }
+});
+
+test("a click on Back or Next moves by one step", async (t) => {
+  const { page, cluster } = await openCluster(t);
+  const stays = async (step, ms = 20_000) => {
+    await introduction(page).getByText(`${step} of 11`).waitFor();
+    await advance(page, ms, 100);
+    assert.equal(await introduction(page).locator(".lesson-place > span").innerText(), `${step} of 11`);
+  };
+  const press = async (name) => {
+    await read(page);
+    await cluster.button(name).click();
+  };
+  await press("Next");
+  await stays(2, 5_000);
+  await press("Back");
+  await stays(1, 5_000);
+  await until(page, /copies it/);
+  await press("Back");
+  await stays(3);
+  await until(page, /reload this page/);
+  await press("Next");
+  await introduction(page).getByText("10 of 11").waitFor();
+  await press("Back");
+  await stays(9);
+});
+
+test("the disks show term and vote once a sentence names them", async (t) => {
+  const { page, cluster } = await openCluster(t);
+  const mentions = async () => (await page.locator(".logs").innerText()).includes("vote");
+  for (const step of [/copies it/, /Is the value lost/, /Ask it/, /still reads 5/]) {
+    await until(page, step);
+    assert.equal(await mentions(), false, `${step}`);
+  }
+  await until(page, /term, vote and log/);
+  assert.equal(await page.locator(".log-name :is(.disk-term, .disk-vote):visible").count(), 10);
+  await cluster.button("Back").click();
+  await soon(mentions, false);
 });
 
 test("a reload at any step continues there, with the same cluster, the answer and Back", async (t) => {
@@ -334,20 +391,29 @@ for (const [name, viewport] of [["a phone", { width: 390, height: 844 }], ["a sm
   });
 }
 
-test("only the last step links to the article, which opens beside it", async (t) => {
-  const { page, context } = await openCluster(t, { context: { viewport: { width: 390, height: 664 } } });
+test("the first steps and the last one link to the article, from which the browser's Back returns", async (t) => {
+  const { page } = await openCluster(t, { ...ARTICLE, context: { viewport: { width: 390, height: 664 } } });
   const link = introduction(page).getByRole("link", { name: "Article: Raft in ten minutes" });
-  await until(page, /reload this page/);
-  assert.equal(await link.count(), 0);
+  for (const [step, links] of [[/keep one value/, 1], [/Be a client/, 1], [/copies it/, 0], [/reload this page/, 0]]) {
+    await until(page, step);
+    assert.equal(await link.count(), links, `${step}`);
+  }
   await page.reload();
   await advanceUntil(introduction(page).getByText("x is 5 again"));
   await link.waitFor();
   assert.equal(await link.getAttribute("href"), "learn/raft/index.html");
   assert.deepEqual(await violations(page), []);
-  const [article] = await Promise.all([context.waitForEvent("page"), link.click()]);
-  await article.getByRole("heading", { name: "Raft in ten minutes" }).waitFor();
-  await settled(page);
+  await link.click();
+  await page.getByRole("heading", { name: "Raft in ten minutes" }).waitFor();
+  await page.goBack();
   assert.match(await sentence(page, "nothing yet"), /x is 5 again/);
+});
+
+test("the first step leads to the article, and the article to the course", async (t) => {
+  const { page } = await openCluster(t, ARTICLE);
+  await introduction(page).getByRole("link").click();
+  await page.getByRole("link", { name: "the course" }).click();
+  await page.getByRole("button", { name: "Start the course" }).waitFor();
 });
 
 test("without storage, it ends before the reload", async (t) => {

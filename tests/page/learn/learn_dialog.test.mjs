@@ -47,7 +47,7 @@ test("the course's rows open an optional challenge and Write Raft, and a student
 
 test("a lesson that is not the next step continues from its row", async (t) => {
   const { page, dialog } = await openLearn(t, "split-vote@2");
-  await dialog.getByRole("button", { name: "Skip for now" }).click();
+  await dialog.getByRole("button", { name: "Skip this lesson" }).click();
   await dialog.getByRole("listitem").getByRole("button", { name: /^A split vote.*Half done/ }).click();
   await shows(page, "2 of 7");
   assert.equal(query(page), "?lesson=split-vote&speed=10");

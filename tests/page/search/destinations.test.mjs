@@ -19,6 +19,13 @@ const DESTINATIONS = {
   "get started": ".dialog.learn .course-article",
   "Getting started": ".dialog.learn .course-article",
   "get help": ".dialog.learn",
+  python: ".dialog .debugging",
+  lab: ".dialog .debugging",
+  "MIT lab": ".dialog .debugging",
+  inspect: ".page.with-panels",
+  svg: ".dialog:has-text('For slides and paper')",
+  csv: ".dock.shows-rules",
+  chinese: "html:lang(zh)",
 };
 
 for (const [word, selector] of Object.entries(DESTINATIONS)) {
@@ -34,6 +41,25 @@ for (const [word, selector] of Object.entries(DESTINATIONS)) {
     assert.ok(await page.locator(selector).isVisible());
     const after = await cluster.view();
     assert.deepEqual([after.digest, after.timeUs], [before.digest, before.timeUs]);
+  });
+}
+
+for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 664 }]) {
+  test(`a section that is found is scrolled into sight, at a width of ${viewport.width} px`, async (t) => {
+    const { page } = await openCluster(t, { query: "?seed=33&paused&at=400", context: { viewport } });
+    for (const [word, heading] of [["chaos", "Chaos"], ["latency loss", "Settings"], ["Ask 1000 runs", "Ask 1000 runs"]]) {
+      await page.keyboard.press("Control+k");
+      const field = page.getByRole("combobox", { name: "Question or command" });
+      await field.fill(word);
+      await settled(page);
+      await field.press("Enter");
+      await settled(page);
+      const isInSight = await page.getByRole("heading", { name: heading, exact: true }).evaluate((element) => {
+        const { x, y, height } = element.getBoundingClientRect();
+        return element.contains(document.elementFromPoint(x + 4, y + height / 2));
+      });
+      assert.ok(isInSight, word);
+    }
   });
 }
 

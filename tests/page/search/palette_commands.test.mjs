@@ -112,6 +112,7 @@ test("commands that leave the run as it is", async (t) => {
   await t.test("each panel comes to the front", async () => {
     for (const [name, panel] of [
       ["Settings: latency, loss, election timeout, heartbeat, disk", "network"],
+      ["Duplicate table: each client's latest command", "clients"],
       ["Show Events", "events"],
       ["Show Clients", "clients"],
       ["Show Network", "network"],

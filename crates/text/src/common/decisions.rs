@@ -181,11 +181,7 @@ pub fn decision(server: ServerId, decision: &Decision) -> Sentence {
         }
         Decision::FollowCommit { to, leader_commit, .. } if to == leader_commit => Sentence::new(
             "§5.3",
-            t!(
-                "{server} learns from its leader that entry {to} is committed, and sets commitIndex to {to}.",
-                server,
-                to
-            ),
+            t!("{server} learns from its leader that entry {to} is committed.", server, to),
         ),
         Decision::FollowCommit { to, leader_commit, .. } => Sentence::new(
             "§5.3",

@@ -8,6 +8,10 @@ pub const DEBUG_ABOUT: Label = label!(
      first one that breaks Figure 2 of the paper."
 );
 pub const DEBUG_IN_SHORT: Label = label!("Shows the first error in the messages of a failing lab test.");
+pub const OTHER_LANGUAGES: Label = label!(
+    "For a Raft in Python or any other language, the command raftglass lab runs a port of these tests. The manual's \
+     tutorial “Test your Raft” shows how."
+);
 pub const OPEN_EXAMPLE: Label = label!("Open an example");
 pub const OPEN_TRACE: Label = label!("Open a trace…");
 pub const RECORD: Label = label!("Record a trace of your lab");

@@ -77,6 +77,13 @@ struct Entry {
     is_lesson: bool,
 }
 
+impl Entry {
+    fn has_phrase(&self, query: &str) -> bool {
+        let query = query.split_whitespace().collect::<Vec<_>>().join(" ");
+        self.synonyms.split_terminator(", ").any(|phrase| phrase.eq_ignore_ascii_case(&query))
+    }
+}
+
 /// Search results, as indexes into the names passed to `Index::new`. No index occurs twice.
 #[derive(Default)]
 pub(crate) struct Matches {
@@ -115,9 +122,7 @@ impl Index {
 
     /// Returns whether the query is a whole phrase of a command's synonyms, such as “get started”.
     pub(crate) fn has_phrase(&self, query: &str) -> bool {
-        let query = query.split_whitespace().collect::<Vec<_>>().join(" ");
-        let mut phrases = self.entries.iter().flat_map(|entry| entry.synonyms.split_terminator(", "));
-        phrases.any(|phrase| phrase.eq_ignore_ascii_case(&query))
+        self.entries.iter().any(|entry| entry.has_phrase(query))
     }
 
     pub(crate) fn add_questions(&mut self, file: &str) {
@@ -140,10 +145,12 @@ impl Index {
         // The titles of answers share many words, so only the most similar answer is found by its title.
         let is_answer = |number: &usize| self.entries[*number].answer.is_some();
         by_name.retain(|number| !is_answer(number) || similar.first() == Some(number));
-        // The shortest name has the fewest other words. Lessons come last, in their own order.
+        // A whole phrase comes first, then the shortest name, which has the fewest other words. Lessons come last, in
+        // their own order.
         by_name.sort_by_key(|number| {
-            let Entry { name, is_lesson, .. } = &self.entries[*number];
+            let entry @ Entry { name, is_lesson, .. } = &self.entries[*number];
             (
+                !entry.has_phrase(&query),
                 if *is_lesson { usize::MAX } else { name.len() },
                 !keywords.iter().any(|keyword| name.contains(keyword)),
             )

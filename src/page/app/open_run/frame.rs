@@ -190,12 +190,11 @@ impl OpenRun {
             (panels.update_resize_handles)(&page);
         }
         // A panel has its height only once it is loaded.
-        if let Some(panel) = self.revealed_panel.take_if(|_| self.level >= Level::Panels)
-            && !self.is_embedded
-            && !docks_are_beside_stage()
-        {
+        let Some(panel) = self.revealed_panel.take_if(|_| self.level >= Level::Panels) else { return };
+        if !self.is_embedded && !docks_are_beside_stage() {
             find(&format!(".page .shows-{}", panel.name())).inspect(scroll_to);
         }
+        self.revealed_section.take().and_then(find).inspect(scroll_to);
     }
 
     /// Lays out the ring of servers for an area of this size in CSS pixels. Returns `true` if the layout has

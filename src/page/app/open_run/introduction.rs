@@ -2,7 +2,7 @@
 
 use super::OpenRun;
 use crate::page::app::lazy;
-use crate::page::app::tools::{RunEvent, Slot};
+use crate::page::app::tools::RunEvent;
 use crate::page::common::browser::PageSession;
 use crate::page::common::message::{Msg, Selection};
 use crate::page::common::widgets::buttons::Button;
@@ -16,7 +16,6 @@ use raftglass_text::learn::introduction::Moment;
 use raftglass_view::common::keys::Command;
 use raftglass_view::learn::introduction::{Bookmark, FOLLOWED_BY_EYE, FirstMinute, LEAD, Pace, page_classes};
 use raftglass_view::stage::narration::Beat;
-use yew::Html;
 
 /// The state of the introduction that a first visit shows.
 pub struct Introduction {
@@ -74,8 +73,9 @@ impl OpenRun {
     }
 
     /// Continues the introduction if the page was left during it. Only the steps about the power cut keep the
-    /// restart of the servers. They also continue in another tab, whereas the others need `is_reload`.
-    pub fn resume_introduction(&mut self, is_reload: bool) -> Option<()> {
+    /// restart of the servers. The others continue only if `is_wanted`: after a reload, or on a visit whose URL asks
+    /// for nothing else.
+    pub fn resume_introduction(&mut self, is_wanted: bool) -> Option<()> {
         let (run, now) = (self.session.run()?, self.session.now());
         let actions = self.world().record().actions().len();
         if browser::run_note(run, POWER_CUT_NOTE) == Some(actions.to_string()) {
@@ -85,7 +85,7 @@ impl OpenRun {
         match bookmark.steps.last()?.0 {
             Moment::PowerCut => bookmark.steps.push((Moment::Restarted, now)),
             Moment::Restarted => {}
-            _ if is_reload => {
+            _ if is_wanted => {
                 let discard_restart = lazy::loaded().stage?.discard_restart;
                 self.with_context(|context, _| discard_restart(context, bookmark.past));
             }
@@ -206,7 +206,8 @@ impl OpenRun {
             moment if moment == self.last_moment() => {
                 self.on.emit(lesson_button().map_or(Msg::EndIntroduction, |button| button.msg))
             }
-            _ => self.hurry_introduction(false),
+            // The reader watches what a choice causes, but does not wait for a step that would come anyway.
+            _ => self.hurry_introduction(!progress.awaits_choice()),
         }
     }
 
@@ -323,7 +324,6 @@ impl OpenRun {
             last: self.last_moment(),
             beat: self.beat_sentence(),
             lesson: is_last.then(lesson_button).flatten().map(|button| button.label),
-            article: if is_last { self.slot(Slot::ArticleLink) } else { Html::default() },
             on,
         })
     }

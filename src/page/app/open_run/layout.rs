@@ -9,7 +9,7 @@ use crate::page::common::dom::key_press::target;
 use crate::page::common::message::{Msg, Selection};
 use crate::page::common::screen::Screen;
 use crate::page::common::widgets::loading::Loading;
-use crate::page::common::widgets::memoized_component::{on_click, on_event, part};
+use crate::page::common::widgets::memoized_component::{on_event, part};
 use crate::page::panels::dock::tabs::Tabs;
 use crate::page::stage::action_bar::ActionBar;
 use crate::page::stage::controls::Controls;
@@ -245,7 +245,12 @@ impl OpenRun {
     /// Returns the handler of a click near the ring, which continues the introduction or closes a card.
     fn on_background_click(&self) -> Option<Callback<MouseEvent>> {
         if let Some(introduction) = &self.introduction {
-            return introduction.continues_on_click().then(|| on_click(&self.on, Msg::IntroductionNext));
+            return introduction.continues_on_click().then(|| {
+                on_event(&self.on, |event: MouseEvent| {
+                    let control = target(&event)?.closest("button, a").ok()?;
+                    control.is_none().then_some(Msg::IntroductionNext)
+                })
+            });
         }
         (!self.panels_open && self.selection != Selection::Nothing).then(|| {
             on_event(&self.on, |event: MouseEvent| {

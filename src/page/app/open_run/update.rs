@@ -74,6 +74,10 @@ impl OpenRun {
                 self.revealed_panel = Some(panel);
                 self.set_panels(self.layout.with(panel), true);
             }
+            Msg::ShowSection(panel, selector) => {
+                self.revealed_section = Some(selector);
+                return self.handle_message(Msg::ShowPanel(panel));
+            }
             Msg::RaisePanel(panel) => self.set_panels(self.layout.with(panel), self.panels_open),
             Msg::TogglePanels => {
                 self.revealed_panel = self.layout.front(Dock::Side).or(self.layout.front(Dock::Bottom));

@@ -4,10 +4,10 @@ use crate::page::common::message::Msg;
 use crate::page::common::message::learn::LearnMsg;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::memoized_component::on_click;
-use raftglass_text::learn::challenges::START_AGAIN;
+use raftglass_text::learn::challenges::{self, START_AGAIN};
 use raftglass_text::learn::course as course_text;
 use raftglass_text::learn::lessons;
-use raftglass_text::{self as text, write_raft};
+use raftglass_text::{self as text, Label, write_raft};
 use raftglass_view::learn::course::{self, CHAPTERS, Chapter, CourseStatus, FINAL_STEPS, Step};
 use raftglass_view::learn::progress::LabPart;
 use yew::{Callback, Classes, Html, classes, html};
@@ -59,7 +59,7 @@ impl CourseList<'_> {
         let skip = self
             .status
             .after(Some(next))
-            .map(|after| Button::new(course_text::SKIP, LearnMsg::SkipTo(after).into()));
+            .map(|after| Button::new(skip_label(next), LearnMsg::SkipTo(after).into()));
         html! {
             <>
                 <button type="button" class="main" autofocus={self.takes_focus} aria-live="polite"
@@ -154,6 +154,15 @@ impl CourseList<'_> {
 pub fn start_again_button(task: Step) -> Button {
     let button = Button::new(START_AGAIN, LearnMsg::StartAgain(task).into());
     Button { name: format!("{START_AGAIN}: {}", task.title()).into(), ..button }
+}
+
+fn skip_label(task: Step) -> Label {
+    match task {
+        Step::Lesson(_) => course_text::SKIP_LESSON,
+        Step::Questions(_) => course_text::SKIP_QUESTIONS,
+        Step::Challenge(_) => challenges::SKIP,
+        Step::Rules | Step::WriteRaft => course_text::SKIP_EXERCISE,
+    }
 }
 
 fn row_classes(done: bool, repeat: bool) -> Classes {

@@ -13,15 +13,15 @@ use raftglass_text::embedding::{EMBED, presenter};
 use raftglass_text::learn::introduction::AGAIN;
 use raftglass_text::learn::lessons::{LEARN, LESSONS};
 use raftglass_text::learn::{challenges, course, practice_ui};
-use raftglass_text::panels::{events, rules};
+use raftglass_text::panels::{clients, events, rules};
 use raftglass_text::search::faq::QUESTIONS;
 use raftglass_text::search::palette::page_commands as names;
 use raftglass_text::search::{palette, palette as text, synonyms};
 use raftglass_text::share::{picture, storyboard};
-use raftglass_text::stage::narration;
+use raftglass_text::stage::{INSPECT, narration};
 use raftglass_text::traces::debug_dialog::DEBUG;
 use raftglass_text::write_raft::WRITE_RAFT;
-use raftglass_text::{KEYS_TITLE, Label, Language, NEW_RUN, PAUSE, PLAY, SHARE_TITLE, STEP, timeline};
+use raftglass_text::{CHAOS, KEYS_TITLE, Label, Language, NEW_RUN, PAUSE, PLAY, SHARE_TITLE, STEP, timeline};
 use raftglass_view::common::keys::Command;
 use raftglass_view::embedding::presenter_keys::Press;
 use raftglass_view::learn::course::Step;
@@ -50,6 +50,13 @@ fn learn(name_info: impl Into<CommandName>, msg: LearnMsg) -> PageCommand {
     PageCommand { name_info: name_info.into(), key: "", msg: msg.into() }
 }
 
+fn language_command(language: Language) -> PageCommand {
+    command(text::speak_in(language), "", Msg::Language(language)).synonyms(match language {
+        Language::English => synonyms::ENGLISH,
+        Language::Chinese => synonyms::CHINESE,
+    })
+}
+
 /// Returns the commands that show a short answer and, with `has_lessons`, those that open a lesson.
 pub fn lessons_and_answers(has_lessons: bool) -> Vec<PageCommand> {
     let lessons = LESSONS
@@ -63,6 +70,7 @@ pub fn lessons_and_answers(has_lessons: bool) -> Vec<PageCommand> {
 pub fn all(run: &RunState, has_storyboard: bool) -> Vec<PageCommand> {
     let key = |name: Label, key: &'static str, shortcut: Command| command(name, key, Msg::Command(shortcut));
     let dialog = |name: Label, key, dialog| command(name, key, Msg::Dialog(Some(dialog)));
+    let section = |name: Label, panel, selector| command(name, "", Msg::ShowSection(panel, selector));
     let back = TimelineMsg::Jump { kind: None, forward: false };
     let forward = TimelineMsg::Jump { kind: None, forward: true };
     let mut all = vec![
@@ -70,7 +78,7 @@ pub fn all(run: &RunState, has_storyboard: bool) -> Vec<PageCommand> {
         command(narration::STEP_ON, ".", Msg::StepToNarration),
         command(STEP, "Shift →", Msg::Step),
         key(timeline::STEP_BACK, "Shift ←", Command::PreviousEvent).synonyms(synonyms::PAST),
-        command(palette::SETTINGS, "", Msg::ShowPanel(Panel::Network)).synonyms(synonyms::SETTINGS),
+        section(palette::SETTINGS, Panel::Network, ".panel.knobs").synonyms(synonyms::SETTINGS),
         key(names::FASTER, "+", Command::Faster).synonyms(synonyms::SPEED),
         key(names::SLOWER, "−", Command::Slower).synonyms(synonyms::SPEED),
         command(names::UNDO, "Ctrl Z", TimelineMsg::Undo),
@@ -102,20 +110,22 @@ pub fn all(run: &RunState, has_storyboard: bool) -> Vec<PageCommand> {
         command(presenter::FULL_SCREEN, "", PresenterMsg::Press(Press::FullScreen))
             .synonyms(synonyms::FULL_SCREEN),
         dialog(KEYS_TITLE, "?", Dialog::Help).synonyms(synonyms::KEYS),
+        command(INSPECT, "", Msg::TogglePanels),
+        section(CHAOS, Panel::Network, ".panel.chaos").synonyms(synonyms::CHAOS),
+        section(rules::QUESTIONS, Panel::Rules, ".rules-questions").synonyms(synonyms::MANY_RUNS),
+        section(clients::DUPLICATES, Panel::Clients, ".duplicates"),
     ];
     let on_cluster = actions::on_cluster(run.session.world(), run.forbidden);
     all.splice(4..4, on_cluster.iter().map(|offer| command(&offer.name, "", offer)));
-    all.extend(Language::ALL.map(|language| command(text::speak_in(language), "", Msg::Language(language))));
+    all.extend(Language::ALL.map(language_command));
     all.extend(lessons_and_answers(true));
     all.extend(Panel::EVERY.map(|panel| {
         let shown = command(text::show_panel(&panel.title()), "", Msg::ShowPanel(panel));
         match panel {
             Panel::Promises => shown.synonyms(synonyms::SAFETY),
-            Panel::Network => shown.synonyms(synonyms::NETWORK),
             Panel::Logs => shown.synonyms(synonyms::LOGS),
             Panel::Clients => shown.synonyms(synonyms::CLIENTS),
             Panel::Diagram => shown.synonyms(synonyms::DIAGRAM),
-            Panel::Rules => shown.synonyms(rules::QUESTIONS),
             _ => shown,
         }
     }));
