@@ -28,16 +28,21 @@ const DESTINATIONS = {
   chinese: "html:lang(zh)",
 };
 
+/** Searches for a word, and chooses the first result. */
+async function goTo(page, word) {
+  await page.keyboard.press("Control+k");
+  const field = page.getByRole("combobox", { name: "Question or command" });
+  await field.fill(word);
+  await settled(page);
+  await field.press("Enter");
+  await settled(page);
+}
+
 for (const [word, selector] of Object.entries(DESTINATIONS)) {
   test(`“${word}” leads to its place, and leaves the run as it is`, async (t) => {
     const { page, cluster } = await openCluster(t, { query: "?seed=33&paused&at=400" });
     const before = await cluster.view();
-    await page.keyboard.press("Control+k");
-    const field = page.getByRole("combobox", { name: "Question or command" });
-    await field.fill(word);
-    await settled(page);
-    await field.press("Enter");
-    await settled(page);
+    await goTo(page, word);
     assert.ok(await page.locator(selector).isVisible());
     const after = await cluster.view();
     assert.deepEqual([after.digest, after.timeUs], [before.digest, before.timeUs]);
@@ -48,12 +53,7 @@ for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 664 
   test(`a section that is found is scrolled into sight, at a width of ${viewport.width} px`, async (t) => {
     const { page } = await openCluster(t, { query: "?seed=33&paused&at=400", context: { viewport } });
     for (const [word, heading] of [["chaos", "Chaos"], ["latency loss", "Settings"], ["Ask 1000 runs", "Ask 1000 runs"]]) {
-      await page.keyboard.press("Control+k");
-      const field = page.getByRole("combobox", { name: "Question or command" });
-      await field.fill(word);
-      await settled(page);
-      await field.press("Enter");
-      await settled(page);
+      await goTo(page, word);
       const isInSight = await page.getByRole("heading", { name: heading, exact: true }).evaluate((element) => {
         const { x, y, height } = element.getBoundingClientRect();
         return element.contains(document.elementFromPoint(x + 4, y + height / 2));
