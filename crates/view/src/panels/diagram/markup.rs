@@ -26,8 +26,8 @@ impl Group {
 
 impl Display for Group {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let ((name, value), content) = (&self.attribute, self.parts.concat());
-        if content.is_empty() { Ok(()) } else { write!(formatter, "<g {name}=\"{value}\">{content}</g>") }
+        let (name, value) = &self.attribute;
+        write!(formatter, "<g {name}=\"{value}\">{}</g>", self.parts.concat())
     }
 }
 
