@@ -12,17 +12,22 @@ use std::ops::Range;
 /// The step in which a file grows. A larger one would make fewer flushes slow, but each of them slower.
 const GROWTH_BYTES: u64 = 64 * 1024;
 
+/// The free space below which a file gets no more padding, because other files may need that space.
+const MIN_FREE_BYTES: u64 = 16 * GROWTH_BYTES;
+
 /// A file that is modified in place. Dropping it removes its padding.
 #[derive(Debug)]
 pub(super) struct OpenFile {
     file: File,
     /// The zeros between the end of the contents and the end of the file.
     padding: Range<u64>,
+    /// Returns the space that is left on the file's disk, if it is known.
+    free_bytes: fn(&File) -> Option<u64>,
 }
 
 impl OpenFile {
     pub(super) fn new(file: File) -> OpenFile {
-        OpenFile { file, padding: 0..0 }
+        OpenFile { file, padding: 0..0, free_bytes }
     }
 
     pub(super) fn file(&self) -> &File {
@@ -68,10 +73,13 @@ impl OpenFile {
         self.file.sync_data()
     }
 
-    /// Extends the file, whose cursor is at its end, to the next step. If the zeros do not all fit, the disk's last
-    /// space is left for real data.
+    /// Extends the file, whose cursor is at its end, to the next step. The disk's last space is left for real data.
     fn write_padding(&mut self) -> io::Result<()> {
         let end = self.padding.start;
+        self.padding.end = end;
+        if (self.free_bytes)(&self.file).is_none_or(|free| free < MIN_FREE_BYTES) {
+            return Ok(());
+        }
         let length = end.next_multiple_of(GROWTH_BYTES);
         let zeros = vec![0; (length - end) as usize];
         // Do not continue a short write: at the process's file size limit, that would raise SIGXFSZ.
@@ -79,7 +87,6 @@ impl OpenFile {
             self.padding.end = length;
             return Ok(());
         }
-        self.padding.end = end;
         self.file.set_len(end)
     }
 
@@ -124,6 +131,16 @@ impl Drop for OpenFile {
 }
 
 #[cfg(unix)]
+fn free_bytes(file: &File) -> Option<u64> {
+    rustix::fs::fstatvfs(file).ok().map(|disk| disk.f_bavail.saturating_mul(disk.f_frsize))
+}
+
+#[cfg(not(unix))]
+fn free_bytes(_: &File) -> Option<u64> {
+    None
+}
+
+#[cfg(unix)]
 fn is_removed(file: &File) -> io::Result<bool> {
     // Once a file's times have been queried, Linux gives the next write a new one, which slows its flush. So query
     // only the number of links, unless the kernel or a sandbox lacks `statx`.
@@ -143,4 +160,26 @@ fn is_removed(file: &File) -> io::Result<bool> {
 #[cfg(not(unix))]
 fn is_removed(_: &File) -> io::Result<bool> {
     Ok(false)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::{env, fs, process};
+
+    #[test]
+    fn nearly_full_disk_gets_no_padding() {
+        let path = env::temp_dir().join(format!("raftglass-padding-{}", process::id()));
+        let mut file = OpenFile::new(File::create(&path).unwrap());
+        file.free_bytes = |_| Some(GROWTH_BYTES);
+        file.append_padded(0, b"one\n").unwrap();
+        assert_eq!(fs::read(&path).unwrap(), b"one\n");
+
+        file.free_bytes = |_| Some(MIN_FREE_BYTES);
+        file.append_padded(4, b"two\n").unwrap();
+        assert_eq!(fs::metadata(&path).unwrap().len(), GROWTH_BYTES);
+        drop(file);
+        assert_eq!(fs::read(&path).unwrap(), b"one\ntwo\n");
+        fs::remove_file(path).unwrap();
+    }
 }
