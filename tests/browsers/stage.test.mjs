@@ -86,6 +86,15 @@ test("the stage", async (t) => {
     }
   });
 
+  await t.test("the time view grows by SVG elements that have a size", async () => {
+    const script = "raftglass seed=3\nshow diagram\n> Before.\nelect S1\n> After.\n";
+    await page.goto(`${server.url}?speed=1&script=${encodeURIComponent(script)}`);
+    await page.click(".lesson-go .main");
+    await page.until(() => [".dg-arrow", ".dg-lane .dg-leads", ".dg-sign text"].every((selector) => {
+      return document.querySelector(`.time-view ${selector}`)?.getBBox().width > 0;
+    }));
+  });
+
   await t.test("a playable figure in a host page ticks its goal", async () => {
     await page.goto(`${server.url}course.html`);
     await driver.switchTo().frame(await page.until(() => document.querySelector("raft-glass").shadowRoot?.querySelector("iframe[src]")));
