@@ -61,7 +61,7 @@ test("Figure 8 without its rule stops where a property is violated, says which, 
   assert.equal(await page.locator(".accused, .witness").count(), 0, "something is still pointed at");
   // And back to where the first was broken.
   await tab(page, "Safety").click();
-  await page.getByRole("button", { name: "Go to the event" }).first().click();
+  await page.locator("li.broken", { hasText: "by counting replicas" }).getByRole("button", { name: "Go to the event" }).first().click();
   const at = Number(stops[0].match(/event \d+, ([\d.]+) s/)[1]);
   await cluster.until(({ timeUs }) => Math.floor(timeUs / 1000) === Math.round(at * 1000), `the run to be at ${at} s`);
 });
