@@ -17,8 +17,8 @@ pub fn command(payload: &Payload) -> String {
 ///
 /// A text that only resembles a command, such as `x=7`, has no effect and is put in quotation marks.
 ///
-/// A client's tag is omitted, and so are the quotation marks around a key or value. The text is truncated to a [`display_width`] of `max_width`, and is empty if
-/// not even one character fits.
+/// A client's tag is omitted, and so are the quotation marks around a key or value. The text is truncated to a
+/// [`display_width`] of `max_width`, and is empty if not even one character fits.
 pub fn command_in_short(payload: &Payload, max_width: usize) -> String {
     let full = command(payload);
     let unquoted = unquoted_words(&full);
