@@ -39,3 +39,16 @@ test("the attempts keep their numbers and marks", async (t) => {
   const { rows } = await openNewRun(page);
   assert.deepEqual(await rows.filter({ hasText: "✓ solved" }).locator("b").allInnerTexts(), ["Challenge: Elect S3 (1)"]);
 });
+
+test("a copied attempt keeps its mark and its place, and a discarded quiz starts again", async (t) => {
+  const copied = JSON.parse(await text("copied_attempt.json"));
+  const { page } = await openStored(t, copied.local, "?paused&speed=10");
+  const { rows } = await openNewRun(page);
+  assert.deepEqual(await rows.locator("b", { hasText: "copy" }).allInnerTexts(), ["Challenge: Elect S3, copy"]);
+  await page.keyboard.press("Escape");
+  for (const [row, place] of [["Challenge: Elect S3", "2 actions so far"], ["Questions: Elections", /^1 of 3/]]) {
+    await page.getByRole("button", { name: "Learn", exact: true }).click();
+    await openFromLearn(page, row);
+    await shows(page, place);
+  }
+});
