@@ -14,7 +14,7 @@ pub struct DrawingArea {
     pub height: f64,
     pub lanes: usize,
     pub sizes: Sizes,
-    /// The time ranges within `window` that are each drawn [`Sizes::fold`] wide, oldest first.
+    /// The time ranges within `window` that are each drawn `Sizes::fold` wide, oldest first.
     pub folds: Vec<Window>,
 }
 
