@@ -96,7 +96,7 @@ fn the_readme_s_comparisons_follow_from_the_measurements() {
         row.rsplit('|').nth(from_the_end).expect("a cell").trim().parse().expect("a number")
     };
 
-    assert!(readme.contains("The algorithm alone is faster than raft-rs"));
+    assert!(readme.contains("faster than the library raft-rs"));
     let (_, table) = speed.split_once("| × raft 0.7 | × raft-io 1.0 |\n").expect("the table of commits");
     let rows = table.lines().skip(1).take_while(|line| line.starts_with('|'));
     let lowest = rows.map(|row| ratio(row, 2)).reduce(f64::min).expect("a row");
@@ -110,7 +110,7 @@ fn the_readme_s_comparisons_follow_from_the_measurements() {
         assert!(ratio(row, 1) > least, "{row}");
     }
 
-    assert!(readme.contains("The whole module, with its threads, is about as fast as openraft"));
+    assert!(readme.contains("about as fast as the library openraft"));
     for clients in [1, 64, 4096] {
         let rows = speed.lines().filter(|line| line.starts_with(&format!("| {clients} | openraft")));
         let to_fastest = rows.map(|row| ratio(row, 1)).reduce(f64::min).expect("a row");
