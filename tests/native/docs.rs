@@ -102,9 +102,7 @@ fn the_readme_s_comparisons_follow_from_the_measurements() {
     let lowest = rows.map(|row| ratio(row, 2)).reduce(f64::min).expect("a row");
     assert!(lowest > 1.0, "the core has {lowest} times the rate of raft-rs");
 
-    assert!(
-        readme.contains("faster than the key-value store etcd. With many clients, it is over twice as fast")
-    );
+    assert!(readme.contains("faster than etcd does. With many clients, it is over twice as fast"));
     let (_, table) = speed.split_once("| `kv_server` ÷ etcd |\n").expect("the table of the service");
     for (row, least) in table.lines().skip(1).zip([1.0, 2.0, 2.0, 2.0]) {
         assert!(ratio(row, 1) > least, "{row}");
