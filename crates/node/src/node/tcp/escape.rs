@@ -10,7 +10,8 @@ pub(super) fn encode(text: &str) -> String {
 /// Escapes newlines, carriage returns and NUL bytes as `\n`, `\r` and `\0`. Backslashes are left as they are,
 /// so this is not reversible.
 pub(super) fn one_line(text: &str) -> Cow<'_, str> {
-    if text.contains(['\n', '\r', '\0']) {
+    // The search for one character is vectorized, unlike that for a set.
+    if ['\n', '\r', '\0'].into_iter().any(|character| text.contains(character)) {
         text.replace('\n', r"\n").replace('\r', r"\r").replace('\0', r"\0").into()
     } else {
         text.into()
