@@ -89,8 +89,9 @@ test("the stage", async (t) => {
   await t.test("the time view grows by SVG elements that have a size", async () => {
     const script = "raftglass seed=3\nshow diagram\n> Before.\nelect S1\n> After.\n";
     await page.goto(`${server.url}?speed=1&script=${encodeURIComponent(script)}`);
+    await shows("[data-boot=running]:not([data-busy]) .lesson-card:not(.passing)", "Before.");
     await page.click(".lesson-go .main");
-    await page.until(() => [".dg-arrow", ".dg-lane .dg-leads", ".dg-sign text"].every((selector) => {
+    await page.until(() => [".dg-arrow", ".dg-lane .dg-runs", ".dg-sign text"].every((selector) => {
       return document.querySelector(`.time-view ${selector}`)?.getBBox().width > 0;
     }));
   });
