@@ -70,7 +70,8 @@ export class Programs {
    */
   start(server, source) {
     this.stop(server);
-    this.#resetTimeLimit();
+    // The set-up runs none of the program's code, so it has no time limit.
+    this.#deadline = Infinity;
     const vm = this.#runtime.newContext();
     const prints = new Prints();
     this.#prints.set(server, prints);
@@ -84,6 +85,7 @@ export class Programs {
     // A compiled module stays in its context, so the trials get another one.
     if (prepared?.source !== source) prepared = prepare(this.#runtime.newContext(), source);
     const { code, type } = prepared;
+    this.#resetTimeLimit();
     attempt(vm, () => vm.evalCode(code, FILE, { type })).dispose();
     this.#runJobs(program);
   }

@@ -1,6 +1,7 @@
 // The interpreter that runs a student's program on the page (www/write_raft/programs.js), by itself.
 
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { cluster } from "../harness/programs.mjs";
 
@@ -54,6 +55,16 @@ test("what does not end is stopped, and cannot prevent that", async () => {
   for (const loop of loops) assert.equal((await wrong(`function handle() { ${loop} }`)).kind, "loop", loop);
   assert.equal((await wrong("for (;;);")).kind, "loop");
   assert.match((await wrong("function handle() { return handle(); }")).message, /stack/);
+});
+
+test("a slow machine's time to set up the interpreter does not count against the program", async (t) => {
+  const source = await readFile(new URL("../../fixtures/programs/raft.js", import.meta.url), "utf8");
+  const programs = await cluster();
+  let now = 0;
+  t.mock.method(performance, "now", () => (now += 1_000));
+  programs.start(1, source);
+  const start = { event: "start", time: 0, random: 0.2, id: 1, peers: [2, 3], disk: {} };
+  assert.equal(JSON.parse(programs.ask(1, JSON.stringify(start))).timer, 300);
 });
 
 test("a program that fills its memory is stopped, and the next cluster has its own", async () => {
