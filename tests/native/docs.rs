@@ -96,19 +96,19 @@ fn the_readme_s_comparisons_follow_from_the_measurements() {
         row.rsplit('|').nth(from_the_end).expect("a cell").trim().parse().expect("a number")
     };
 
-    assert!(readme.contains("faster than the library raft-rs"));
+    assert!(readme.contains("faster than raft-rs"));
     let (_, table) = speed.split_once("| × raft 0.7 | × raft-io 1.0 |\n").expect("the table of commits");
     let rows = table.lines().skip(1).take_while(|line| line.starts_with('|'));
     let lowest = rows.map(|row| ratio(row, 2)).reduce(f64::min).expect("a row");
     assert!(lowest > 1.0, "the core has {lowest} times the rate of raft-rs");
 
-    assert!(readme.contains("faster than etcd does. With many clients, it is over twice as fast"));
+    assert!(readme.contains("more writes per second than etcd. With many clients, it is over twice as fast"));
     let (_, table) = speed.split_once("| `kv_server` ÷ etcd |\n").expect("the table of the service");
     for (row, least) in table.lines().skip(1).zip([1.0, 2.0, 2.0, 2.0]) {
         assert!(ratio(row, 1) > least, "{row}");
     }
 
-    assert!(readme.contains("about as fast as the library openraft"));
+    assert!(readme.contains("about as fast as openraft"));
     for clients in [1, 64, 4096] {
         let rows = speed.lines().filter(|line| line.starts_with(&format!("| {clients} | openraft")));
         let to_fastest = rows.map(|row| ratio(row, 1)).reduce(f64::min).expect("a row");
