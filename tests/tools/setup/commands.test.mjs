@@ -68,13 +68,13 @@ test("./dev serve binds again only if the module, the options or the last result
 });
 
 /** Runs `./dev test` with these words. Returns its result, with the builds, installations and test files in `calls`. */
-async function runPageTests(t, words) {
+async function runPageTests(t, words, variables = {}) {
   const machine = new Machine(t);
   const result = await machine.run(`
     for name in rust wasm build chromium node_modules; do eval "need_$name() { :; }"; done
     for name in run_build need_{pdftotext,venv,pandoc_and_jupyter,mkdocs,mdbook}; do eval "$name() { echo $name >>~/calls; }"; done
     page_tests() { printf '%s\\n' "$@" >>~/calls; echo "# pass 1"; }
-    ${words}`, { CARGO_TARGET_DIR: machine.home });
+    ${words}`, { CARGO_TARGET_DIR: machine.home, ...variables });
   return { ...result, calls: machine.calls };
 }
 
@@ -95,4 +95,26 @@ test("the quick round omits only the page tests in slow.txt, and needs no site g
   const generators = ["need_venv", "need_pandoc_and_jupyter", "need_mkdocs", "need_mdbook"];
   assert.deepEqual(long.calls.filter((call) => !quick.calls.includes(call)).sort(), [...generators, ...slow].sort());
   assert.ok(quick.calls.includes("need_pdftotext"));
+});
+
+test("the main page tests and the others together are those of the quick round", async (t) => {
+  const files = async (variables) => (await runPageTests(t, "test_all --quick page", variables)).calls.filter((call) => call.endsWith(".mjs"));
+  const [main, others] = [await files({ RAFTGLASS_PAGE_TESTS: "main" }), await files({ RAFTGLASS_PAGE_TESTS: "others" })];
+  assert.deepEqual(main.toSorted(), readFileSync("tests/page/main.txt", "utf8").match(/^.+/gm).map((file) => `tests/page/${file}`).sort());
+  assert.deepEqual([...main, ...others].sort(), (await files()).sort());
+});
+
+test("CI runs the other page tests if there is time, and otherwise says that it has not", async (t) => {
+  const runCi = async (seconds, dev = "") => {
+    const machine = new Machine(t);
+    machine.program("dev", `echo "$* ($RAFTGLASS_PAGE_TESTS)" >>"$HOME/calls"; ${dev}`, ".");
+    const result = await machine.run(`mkdir ~/.ci && cp .ci/run ~/.ci && SECONDS=${seconds} && . ~/.ci/run`);
+    return { ...result, calls: machine.calls };
+  };
+  const always = ["test ()", "test --rest (main)"];
+  const [fast, slow] = [await runCi(0), await runCi(3_600)];
+  assert.deepEqual([fast.status, fast.calls, fast.output], [0, [...always, "test --quick page (others)"], ""]);
+  assert.deepEqual([slow.status, slow.calls], [0, always]);
+  assert.match(slow.last, /^Not run: /);
+  assert.equal((await runCi(0, '[ "$RAFTGLASS_PAGE_TESTS" != others ]')).status, 1);
 });
