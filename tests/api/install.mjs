@@ -23,8 +23,14 @@ export async function installed() {
   return { folder, packed };
 }
 
+/** Returns the decompressed archive with the CLI and the page, from the package at `folder`. */
+export async function cliArchive(folder) {
+  const [archive, dictionary] = await Promise.all(["cli.br", "raftglass_bg.wasm"].map((file) => fs.readFile(join(folder, file))));
+  return brotliDecompressSync(archive, { dictionary });
+}
+
 /** Returns the names of the page's files in the package at `folder`. */
 export async function packedPageFiles(folder) {
-  const archive = brotliDecompressSync(await fs.readFile(join(folder, "cli.br")));
+  const archive = await cliArchive(folder);
   return JSON.parse(archive.toString("utf8", 0, archive.indexOf("\n"))).slice(1).map(([name]) => name);
 }

@@ -6,11 +6,10 @@ import * as fs from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { test } from "node:test";
-import { brotliDecompressSync } from "node:zlib";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { openPage } from "../page/harness/open.mjs";
-import { installed, packedPageFiles } from "./install.mjs";
+import { cliArchive, installed, packedPageFiles } from "./install.mjs";
 import { Cluster, PACKAGE } from "./package.mjs";
 
 const run = promisify(execFile);
@@ -69,8 +68,8 @@ test("the README has no relative links, which would be dead on npm and in node_m
 });
 
 test("the module that browsers load does not contain the CLI", async () => {
-  const [api, cli] = await Promise.all(["raftglass_bg.wasm", "cli.br"].map((file) => fs.readFile(join(PACKAGE, file))));
-  assert.deepEqual([api, brotliDecompressSync(cli)].map((module) => module.includes("clap_builder")), [false, true]);
+  const modules = [await fs.readFile(join(PACKAGE, "raftglass_bg.wasm")), await cliArchive(PACKAGE)];
+  assert.deepEqual(modules.map((module) => module.includes("clap_builder")), [false, true]);
 });
 
 test("Node imports it by its name", async () => {

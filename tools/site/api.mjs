@@ -42,6 +42,7 @@ async function bind(program, folder, name) {
 /**
  * Adds the CLI's bindings, and `cli.br` with its module and the page. They form one Brotli stream, because the modules repeat
  * much of each other: first a line of JSON with each file's name and length, then their bytes. The CLI's module comes first.
+ * The stream's dictionary is the API's module, which has much of the same code.
  * @param {string} program
  * @param {string} folder
  */
@@ -53,7 +54,8 @@ async function addCli(program, folder) {
   const index = Buffer.from(`${JSON.stringify(files.map(({ name, bytes }) => [name, bytes.length]))}\n`);
   const archive = Buffer.concat([index, ...files.map(({ bytes }) => bytes)]);
   const params = { [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS };
-  await fs.writeFile(join(folder, "cli.br"), brotliCompressSync(archive, { params }));
+  const dictionary = await fs.readFile(join(folder, "raftglass_bg.wasm"));
+  await fs.writeFile(join(folder, "cli.br"), brotliCompressSync(archive, { params, dictionary }));
 }
 
 /**

@@ -111,7 +111,8 @@ process.stdout.on("error", ({ code, message }) => {
  * @returns {[string, Buffer][]}
  */
 function unpack() {
-  const archive = brotliDecompressSync(readFileSync(new URL("./cli.br", import.meta.url)));
+  const dictionary = readFileSync(new URL("./raftglass_bg.wasm", import.meta.url));
+  const archive = brotliDecompressSync(readFileSync(new URL("./cli.br", import.meta.url)), { dictionary });
   let offset = archive.indexOf("\n") + 1;
   /** @type {[string, number][]} */
   const index = JSON.parse(archive.toString("utf8", 0, offset));
