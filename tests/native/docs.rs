@@ -102,21 +102,20 @@ fn the_readme_s_comparisons_follow_from_the_measurements() {
     let lowest = rows.map(|row| ratio(row, 2)).reduce(f64::min).expect("a row");
     assert!(lowest > 1.0, "the core has {lowest} times the rate of raft-rs");
 
-    assert!(readme.contains("more writes per second than etcd. With many clients, it is over twice as fast"));
+    assert!(
+        readme.contains("more writes per second than etcd. With many clients, it is about twice as fast")
+    );
     let (_, table) = speed.split_once("| `kv_server` ÷ etcd |\n").expect("the table of the service");
-    for (row, least) in table.lines().skip(1).zip([1.0, 2.0, 2.0, 2.0]) {
+    for (row, least) in table.lines().skip(1).zip([1.0, 1.9, 1.9, 1.9]) {
         assert!(ratio(row, 1) > least, "{row}");
     }
 
-    assert!(readme.contains("about as fast as openraft"));
-    for clients in [1, 64, 4096] {
+    assert!(readme.contains("beats openraft with thousands of clients, but can be slower with few"));
+    let [with_one, with_thousands] = [1, 4096].map(|clients| {
         let rows = speed.lines().filter(|line| line.starts_with(&format!("| {clients} | openraft")));
-        let to_fastest = rows.map(|row| ratio(row, 1)).reduce(f64::min).expect("a row");
-        assert!(
-            (0.9..1.5).contains(&to_fastest),
-            "{to_fastest} times openraft's rate with {clients} clients"
-        );
-    }
+        rows.map(|row| ratio(row, 1)).reduce(f64::min).expect("a row")
+    });
+    assert!(with_one < 1.0 && with_thousands > 1.0, "{with_one} and {with_thousands} times openraft's rate");
 }
 
 #[test]
