@@ -18,6 +18,7 @@ use crate::page::panels::panel::{PanelContext, PanelState};
 use crate::page::timeline::Timeline;
 use canvas::Canvas;
 use controls::{LaneLabel, LaneLabels, Toolbar};
+use download::Format;
 use painting::{PaintInput, Painter};
 use raftglass_embed::Panel;
 use raftglass_sim::{BranchId, Micros, World};
@@ -46,6 +47,8 @@ pub struct DiagramPanel {
     overview_version: Option<(BranchId, u64)>,
     /// Virtual time that the viewport last followed.
     followed_time: Option<Micros>,
+    /// Files that the user has asked for, which wait until the visible events have been replayed.
+    requested_files: Vec<Format>,
 }
 
 impl DiagramPanel {
@@ -67,8 +70,8 @@ impl DiagramPanel {
             DiagramMsg::ClearSelection => (self.pointer, self.selected_item) = (None, None),
             DiagramMsg::Focus(true) => self.focused = true,
             DiagramMsg::Focus(false) => (self.focused, self.selected_item) = (false, None),
-            DiagramMsg::SaveSvg => self.save_svg(run, timeline),
-            DiagramMsg::SavePng => self.save_png(run, timeline),
+            DiagramMsg::SaveSvg => self.request_file(Format::Svg, run, timeline),
+            DiagramMsg::SavePng => self.request_file(Format::Png, run, timeline),
             DiagramMsg::Zoom { percent, x } => self.edit_view(|view| {
                 let middle = if view.window.shows(now) { now } else { view.window.at(0.5, 1.0) };
                 view.zoom(percent, x.map_or(middle, |x| view.window.at(x, width)), end);
@@ -157,11 +160,16 @@ impl DiagramPanel {
         run: &RunState,
         timeline: &'a Timeline,
     ) -> Option<(&'a mut Painter, PaintInput<'a>)> {
+        let loading = self.is_loading(timeline);
         let (view, tooltip) = (self.view.as_ref()?, self.tooltip.as_ref());
         let diagram = chart_or_overview(run, timeline, &self.cache, view)?;
-        let loading =
-            if view.is_far() { timeline.has_pending_work() } else { self.cache.missing().is_some() };
         Some((&mut self.painter, PaintInput { diagram, view, size: self.size, tooltip, loading }))
+    }
+
+    /// Returns whether some visible events still have to be replayed.
+    fn is_loading(&self, timeline: &Timeline) -> bool {
+        let is_far = self.view.is_some_and(|view| view.is_far());
+        if is_far { timeline.has_pending_work() } else { self.cache.missing().is_some() }
     }
 
     fn shows_all(&self) -> bool {
@@ -184,6 +192,7 @@ impl PanelState for DiagramPanel {
             // Free the chart's memory while the panel is hidden.
             self.cache = ChartCache::default();
             self.painter.reset();
+            self.requested_files.clear();
             return;
         }
         self.catch_up(run, timeline);
@@ -216,6 +225,7 @@ impl PanelState for DiagramPanel {
         if run.playback.playing {
             self.catch_up(run, timeline);
         }
+        self.save_requested_files(run, timeline);
         self.painter.attach(run.on);
         let Some((painter, paint_input)) = self.paint_input(run, timeline) else { return };
         painter.paint(run, &paint_input);

@@ -357,3 +357,18 @@ test("the lanes' labels name the terms of the present, like the ring", async (t)
   await settled(page);
   assert.deepEqual(await page.locator(".dg-name span").allTextContents(), ["term 1", "term 2", "term 2", "term 2", "term 2"]);
 });
+
+test("a diagram that is saved while its run is being replayed shows the whole run", async (t) => {
+  const { page, cluster } = await openCluster(t, { query: "?paused&panels=details;diagram" });
+  await page.locator(FIELD).waitFor();
+  await page.evaluate(() => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File(["raftglass seed=1 clients=3\nwait 600s\n"], "run.raft"));
+    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+  });
+  await cluster.button("Save it").waitFor();
+  const early = await saved(page, "Save as SVG");
+  await page.getByText(/^The shading of a lane/).waitFor();
+  const late = await saved(page, "Save as SVG");
+  assert.ok(early.bytes.equals(late.bytes), `${early.bytes.length} bytes during the replay, and ${late.bytes.length} after it`);
+});

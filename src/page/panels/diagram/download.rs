@@ -17,7 +17,34 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, win
 /// PNG pixels per CSS pixel.
 const PNG_SCALE: u32 = 2;
 
+#[derive(Clone, Copy, PartialEq)]
+pub enum Format {
+    Svg,
+    Png,
+}
+
 impl DiagramPanel {
+    /// Saves the diagram now, or as soon as it is complete.
+    pub(super) fn request_file(&mut self, format: Format, run: &RunState, timeline: &Timeline) {
+        if !self.requested_files.contains(&format) {
+            self.requested_files.push(format);
+        }
+        self.save_requested_files(run, timeline);
+    }
+
+    pub(super) fn save_requested_files(&mut self, run: &RunState, timeline: &Timeline) {
+        if self.requested_files.is_empty() || self.is_loading(timeline) {
+            return;
+        }
+        let Some((svg, name)) = self.export_svg(run, timeline) else { return };
+        for format in self.requested_files.drain(..) {
+            match format {
+                Format::Svg => save_svg(svg.clone(), &name, run),
+                Format::Png => save_png(svg.clone(), &name, run),
+            }
+        }
+    }
+
     /// Returns the diagram as SVG text, and its file name without extension. Returns `None` if the diagram is
     /// not drawn yet.
     fn export_svg(&self, run: &RunState, timeline: &Timeline) -> Option<(String, String)> {
@@ -32,27 +59,24 @@ impl DiagramPanel {
         let name = format!("raftglass-{}-{}ms", setup.seed, view.window.from.0 / 1_000);
         Some((export(&diagram, view, &origin), name))
     }
+}
 
-    pub(super) fn save_svg(&self, run: &RunState, timeline: &Timeline) {
-        let Some((svg, name)) = self.export_svg(run, timeline) else { return };
-        let file = File { name: format!("{name}.svg"), content: Content::Text(svg.into(), "image/svg+xml") };
-        if download::save(file, run.on).is_none() {
-            run.notice(text::NOT_SAVED);
+fn save_svg(svg: String, name: &str, run: &RunState) {
+    let file = File { name: format!("{name}.svg"), content: Content::Text(svg.into(), "image/svg+xml") };
+    if download::save(file, run.on).is_none() {
+        run.notice(text::NOT_SAVED);
+    }
+}
+
+fn save_png(svg: String, name: &str, run: &RunState) {
+    let (name, on) = (format!("{name}.png"), run.on.clone());
+    spawn_local(async move {
+        yield_now().await;
+        let file = rasterize(&svg).await.map(|content| File { name, content });
+        if file.and_then(|file| download::save(file, &on)).is_none() {
+            on.emit(Msg::Notice(text::NOT_SAVED.into()));
         }
-    }
-
-    pub(super) fn save_png(&self, run: &RunState, timeline: &Timeline) {
-        let Some((svg, name)) = self.export_svg(run, timeline) else { return };
-        let on = run.on.clone();
-        spawn_local(async move {
-            yield_now().await;
-            let png = rasterize(&svg).await;
-            let file = png.map(|content| File { name: format!("{name}.png"), content });
-            if file.and_then(|file| download::save(file, &on)).is_none() {
-                on.emit(Msg::Notice(text::NOT_SAVED.into()));
-            }
-        });
-    }
+    });
 }
 
 /// Converts the SVG to a PNG on a canvas, or returns `None` if the browser cannot. The SVG is loaded as a
