@@ -37,15 +37,18 @@ try_page_modules() {
 # install_node_modules PACKAGE DESCRIPTION NPM_OPTION...
 install_node_modules() {
   need_node
-  if ! has_node_modules "$1"; then
-    say "Installing the npm packages $2."
-    # The explicit values override the options of an npm that has started this script.
-    quietly npm ci --prefix tools --global=false --dry-run=false --prefer-offline --no-audit --no-fund \
-      --loglevel=error "${@:3}" ||
-      give_up "The npm packages could not be installed; npm's message is above. Fix its cause, and then run:" "npm install"
-    rm -rf node_modules
-    mv tools/node_modules node_modules
-    cp tools/package-lock.json "$INSTALLED_LOCK"
-  fi
+  has_node_modules "$1" || with_lock npm run_npm "$@"
   PATH=$PWD/node_modules/.bin:$PATH
+}
+
+# run_npm PACKAGE DESCRIPTION NPM_OPTION...
+run_npm() {
+  # Another ./dev may have installed them while this one waited.
+  ! has_node_modules "$1" || return 0
+  say "Installing the npm packages $2."
+  # The explicit values override the options of an npm that has started this script.
+  quietly npm ci --prefix tools --global=false --dry-run=false --prefer-offline --no-audit --no-fund \
+    --loglevel=error "${@:3}" ||
+    give_up "The npm packages could not be installed; npm's message is above. Fix its cause, and then run:" "npm install"
+  rm -rf node_modules && mv tools/node_modules node_modules && cp tools/package-lock.json "$INSTALLED_LOCK"
 }

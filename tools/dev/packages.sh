@@ -29,12 +29,16 @@ apt_get() {
     give_up "$why needs packages that only an administrator may install. Run this once, then try again:" \
       "sudo apt-get update && sudo apt-get $action -y --no-remove --no-install-recommends$(printf " '%s'" "$@")"
   fi
+  (with_lock apt run_apt "$as" "$action" "$@") || give_up "apt-get could not install $*; its message is above."
+}
+
+# run_apt sudo|'' install|satisfy ARGUMENT...
+run_apt() {
+  local as=$1
   # The update shows no progress, which would overwrite sudo's password prompt.
   # shellcheck disable=SC2086 # `as` is a word or nothing.
-  if ! { DEBIAN_FRONTEND=noninteractive $as apt-get update -qq &&
-    quietly $as env DEBIAN_FRONTEND=noninteractive apt-get "$action" -y -qq --no-remove --no-install-recommends "$@"; }; then
-    give_up "apt-get could not install $*; its message is above."
-  fi
+  DEBIAN_FRONTEND=noninteractive $as apt-get update -qq &&
+    quietly $as env DEBIAN_FRONTEND=noninteractive apt-get "$2" -y -qq --no-remove --no-install-recommends "${@:3}"
 }
 
 # package_or_advice WHY HOW_LONG MAC_COMMAND PACKAGE...: apt's package, or what to do where there is no apt.
