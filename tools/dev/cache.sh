@@ -107,11 +107,10 @@ with_lock() {
       rm -rf "$lock" || give_up "The stale lock $lock could not be removed. Delete it, and try again."
       continue
     fi
-    [ -n "$said" ] || say "Another ./dev (process ${owner:-just starting}) is installing tools. Waiting for it to finish."
+    [ -n "$said" ] || say "Another ./dev (process ${owner:-just starting}) is installing tools. Waiting for it to finish. If it is not, delete $lock."
     said=yes
     sleep 1
   done
-  echo $$ >"$lock/pid"
   # In a subshell, so that the lock goes whatever ends the work.
   local status=0
   (
@@ -119,6 +118,8 @@ with_lock() {
     held_lock=$lock
     trap 'rm -rf "$held_lock"' EXIT
     trap 'exit 130' INT TERM
+    # This subshell owns the lock, because it continues if only ./dev is killed. Bash 3.2 has no BASHPID.
+    "$BASH" -c 'echo $PPID' >"$lock/pid"
     "$@"
   ) || status=$?
   [ "$status" -eq 0 ] || exit "$status"

@@ -37,7 +37,8 @@ try_page_modules() {
 # install_node_modules PACKAGE DESCRIPTION NPM_OPTION...
 install_node_modules() {
   need_node
-  has_node_modules "$1" || with_lock npm run_npm "$@"
+  # The lock is in this clone, like the packages, so they need no cache.
+  has_node_modules "$1" || CACHE=$PWD/tools with_lock npm run_npm "$@"
   PATH=$PWD/node_modules/.bin:$PATH
 }
 

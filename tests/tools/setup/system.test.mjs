@@ -112,7 +112,7 @@ test("the lock of a running process is awaited", async (t) => {
     mkdir -p "$CACHE/.lock-tool" && echo $$ >"$CACHE/.lock-tool/pid"
     sleep() { rm -r "$CACHE/.lock-tool"; echo released; }
     with_lock tool echo installed`);
-  assert.match(output, /released\ninstalled\n$/);
+  assert.match(output, /delete \S.*\/\.lock-tool\.\nreleased\ninstalled\n$/);
 });
 
 for (const command of ["test_all", "test_all --rest", "test_all --all", "set_up_all"]) {

@@ -64,3 +64,17 @@ for (const [first, second, installations] of [["need_page_modules", "need_node_m
     assert.deepEqual([status, machine.calls.length], [0, installations], output);
   });
 }
+
+test("an installation keeps its lock after its command has been killed", async (t) => {
+  const machine = withRustup(t);
+  const { status, output } = await together(machine, '"$BASH" -c "$(declare -f; declare -p CACHE WASM); need_wasm; :"', "kill -KILL $!; wait $! || need_wasm; exit");
+  assert.deepEqual([status, machine.calls.length], [0, 1], output);
+});
+
+test("npm needs no writable cache", async (t) => {
+  const machine = new Machine(t);
+  cpSync("tools/package-lock.json", machine.path("tools/package-lock.json"));
+  machine.program("npm", "mkdir -p tools/node_modules/esbuild");
+  const { status, output } = await machine.run("cd ~; need_page_modules; has_page_modules", { XDG_CACHE_HOME: machine.path("calls") });
+  assert.equal(status, 0, output);
+});
