@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { hostPage } from "../page/harness/host.mjs";
 import { serve } from "../page/harness/server.mjs";
-import { soon } from "../page/harness/soon.mjs";
+import { PATIENCE, soon } from "../page/harness/soon.mjs";
 import { openBrowser } from "./driver.mjs";
 
 const PAUSED = "?servers=5&seed=3&at=600&paused&persist=none";
@@ -78,11 +78,11 @@ test("the stage", async (t) => {
       await page.resize(width, height);
       await page.goto(`${server.url}?lesson=figure-7&speed=10${query}`);
       await shows(".board #entry-S5-12", "7");
-      const { x, y } = await page.until(centreOf, "S5");
-      await page.until((x, y) => {
+      // The server is located anew each time, because it may still be moving to its row.
+      await driver.wait(async () => page.evaluate(({ x, y }) => {
         const rightOfServer = Array.from({ length: 40 }, (_, step) => document.elementFromPoint(x + 12 * step, y));
         return rightOfServer.some((element) => element?.closest("#entry-S5-1"));
-      }, x, y);
+      }, await page.until(centreOf, "S5")), PATIENCE, `S5 level with its log at ${width} px`);
     }
   });
 
