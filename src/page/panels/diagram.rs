@@ -168,8 +168,11 @@ impl DiagramPanel {
 
     /// Returns whether some visible events still have to be replayed.
     fn is_loading(&self, timeline: &Timeline) -> bool {
-        let is_far = self.view.is_some_and(|view| view.is_far());
-        if is_far { timeline.has_pending_work() } else { self.cache.missing().is_some() }
+        if self.view.is_some_and(|view| view.is_far()) {
+            return timeline.has_pending_work();
+        }
+        // The chart can tell what it lacks only once the history has been rebuilt.
+        timeline.past_access().travel().is_none() || self.cache.missing().is_some()
     }
 
     fn shows_all(&self) -> bool {
@@ -192,7 +195,7 @@ impl PanelState for DiagramPanel {
             // Free the chart's memory while the panel is hidden.
             self.cache = ChartCache::default();
             self.painter.reset();
-            self.requested_files.clear();
+            self.cancel_requested_files(run);
             return;
         }
         self.catch_up(run, timeline);
@@ -222,13 +225,16 @@ impl PanelState for DiagramPanel {
         if !run.layout.in_sight(Panel::Diagram) {
             return;
         }
-        if run.playback.playing {
+        if run.playback.playing || !self.requested_files.is_empty() {
             self.catch_up(run, timeline);
         }
         self.save_requested_files(run, timeline);
         self.painter.attach(run.on);
-        let Some((painter, paint_input)) = self.paint_input(run, timeline) else { return };
-        painter.paint(run, &paint_input);
+        if let Some((painter, paint_input)) = self.paint_input(run, timeline) {
+            painter.paint(run, &paint_input);
+        } else if self.is_loading(timeline) {
+            self.painter.paint_empty();
+        }
     }
 
     fn retranslate(&mut self, _: &mut PanelContext) {

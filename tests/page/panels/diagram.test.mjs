@@ -358,17 +358,51 @@ test("the lanes' labels name the terms of the present, like the ring", async (t)
   assert.deepEqual(await page.locator(".dg-name span").allTextContents(), ["term 1", "term 2", "term 2", "term 2", "term 2"]);
 });
 
-test("a diagram that is saved while its run is being replayed shows the whole run", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?paused&panels=details;diagram" });
-  await page.locator(FIELD).waitFor();
+/**
+ * Drops a long run on a page that shows another run's diagram. Until `resume()`, the replay would take minutes, because each
+ * of its slices is delayed. It cannot be stopped altogether, since rendering uses the same timeouts.
+ */
+async function openLongRun(t) {
+  const { page, cluster } = await openCluster(t, { query: "?paused&at=1000&seed=2&panels=details;diagram*,events" });
+  await page.locator(".dg-arrow").first().waitFor({ state: "attached" });
   await page.evaluate(() => {
+    const { setTimeout } = globalThis;
+    const hasOpened = () => [...document.querySelectorAll("button")].some(({ textContent }) => textContent === "Save it");
+    globalThis.setTimeout = (run, delay) => setTimeout(run, delay || (hasOpened() ? 500 : 0));
+    globalThis.resume = () => (globalThis.setTimeout = setTimeout);
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File(["raftglass seed=1 clients=3\nwait 600s\n"], "run.raft"));
     document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
   });
   await cluster.button("Save it").waitFor();
-  const early = await saved(page, "Save as SVG");
-  await page.getByText(/^The shading of a lane/).waitFor();
-  const late = await saved(page, "Save as SVG");
-  assert.ok(early.bytes.equals(late.bytes), `${early.bytes.length} bytes during the replay, and ${late.bytes.length} after it`);
+  await page.getByText("1.000 s", { exact: true }).waitFor({ state: "detached" });
+  return page;
+}
+
+for (const [zoom, steps, hint] of [["fitted", 0, /^The shading of a lane/], ["zoomed", 30, /^Point at an arrow/]]) {
+  test(`a ${zoom} diagram that is saved while its run is being replayed is complete`, async (t) => {
+    const page = await openLongRun(t);
+    for (let step = 0; step < steps; step += 1) await key(page, "+");
+    const download = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Save as SVG" }).click();
+    await page.evaluate(() => globalThis.resume());
+    const early = await readFile(await (await download).path());
+    await settled(page);
+    await page.getByText(hint).waitFor();
+    const late = await saved(page, "Save as SVG");
+    assert.ok(early.equals(late.bytes), `${early.length} bytes during the replay, and ${late.bytes.length} after it`);
+  });
+}
+
+test("the diagram of the previous run is gone while the new one is being replayed", async (t) => {
+  const page = await openLongRun(t);
+  await page.getByText("Replaying earlier events…").waitFor();
+  assert.equal(await page.locator(".dg-arrow").count(), 0);
+});
+
+test("hiding the diagram cancels a file that waits for the replay, and says so", async (t) => {
+  const page = await openLongRun(t);
+  await page.getByRole("button", { name: "Save as SVG" }).click();
+  await page.locator('button[data-panel="events"]').click();
+  await page.getByText(/^The diagram was not saved/).waitFor();
 });

@@ -26,6 +26,8 @@ pub const ALL_MESSAGES_ABOUT: Label =
 pub const SAVE_SVG: Label = label!("Save as SVG");
 pub const SAVE_PNG: Label = label!("Save as PNG");
 pub const NOT_SAVED: Label = label!("The PNG could not be created. Save it as SVG instead.");
+pub const SAVE_CANCELLED: Label =
+    label!("The diagram was not saved. Keep it open until the earlier events have been replayed.");
 pub const GATHERING: Label = label!("Replaying earlier events…");
 /// Hint of the space-time diagram, shown while the pointer is not over an arrow or symbol.
 pub const HINT: Label =

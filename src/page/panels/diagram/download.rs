@@ -45,6 +45,13 @@ impl DiagramPanel {
         }
     }
 
+    pub(super) fn cancel_requested_files(&mut self, run: &RunState) {
+        if !self.requested_files.is_empty() {
+            self.requested_files.clear();
+            run.notice(text::SAVE_CANCELLED);
+        }
+    }
+
     /// Returns the diagram as SVG text, and its file name without extension. Returns `None` if the diagram is
     /// not drawn yet.
     fn export_svg(&self, run: &RunState, timeline: &Timeline) -> Option<(String, String)> {

@@ -175,6 +175,20 @@ impl Painter {
         self.paint_tooltip(run, input);
     }
 
+    /// Shows that the run is being replayed. The elements may still hold the picture of the previous run.
+    pub fn paint_empty(&mut self) {
+        let Some(elements) = &self.elements else { return };
+        let caption = Caption::Hint(text::GATHERING.as_str());
+        if self.drawn.take().is_some() || self.caption.as_ref() != Some(&caption) {
+            elements.content.set_inner_html("");
+            elements.picture.set_attribute("aria-label", text::DIAGRAM.as_str()).ok();
+            elements.highlight.remove_attribute("d").ok();
+            self.highlight.clear();
+            elements.set_caption(&caption);
+            self.caption = Some(caption);
+        }
+    }
+
     fn move_picture(&mut self, run: &RunState, input: &PaintInput) {
         let (Some(elements), Some(drawn)) = (&self.elements, &self.drawn) else { return };
         let width = input.size.0;
