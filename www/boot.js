@@ -453,8 +453,11 @@ async function boot() {
 
 async function fail(error) {
   clearTimeout(patience);
-  // A pending style sheet would keep the message from being painted.
-  if (!isStyled()) sheetLink?.remove();
+  // A pending style sheet would keep the message from being painted, in WebKit sometimes even without its link.
+  if (!isStyled()) {
+    sheetLink?.remove();
+    window.stop();
+  }
   if (error.kind === "missing") error.kind = await reason();
   if (root.dataset.boot === "panicked") return;
   // A page that was kept too long is fetched anew. Where that has not helped, it is told.
