@@ -180,7 +180,7 @@ impl Painter {
         let Some(elements) = &self.elements else { return };
         let caption = Caption::Hint(text::GATHERING.as_str());
         if self.drawn.take().is_some() || self.caption.as_ref() != Some(&caption) {
-            elements.content.set_inner_html("");
+            elements.content.set_text_content(None);
             elements.picture.set_attribute("aria-label", text::DIAGRAM.as_str()).ok();
             elements.highlight.remove_attribute("d").ok();
             self.highlight.clear();
