@@ -107,7 +107,7 @@ with_lock() {
       rm -rf "$lock" || give_up "The stale lock $lock could not be removed. Delete it, and try again."
       continue
     fi
-    [ -n "$said" ] || say "Another ./dev (process ${owner:-just starting}) is installing tools. Waiting for it to finish. If it is not, delete $lock."
+    [ -n "$said" ] || say "Another ./dev (process ${owner:-just starting}) is installing tools. Waiting for it to finish. If that process is not a ./dev, delete $lock."
     said=yes
     sleep 1
   done
