@@ -34,11 +34,22 @@ apt_get() {
 
 # run_apt sudo|'' install|satisfy ARGUMENT...
 run_apt() {
-  local as=$1
+  local apt=(${1:+"$1"} env DEBIAN_FRONTEND=noninteractive LC_ALL=C apt-get)
   # The update shows no progress, which would overwrite sudo's password prompt.
-  # shellcheck disable=SC2086 # `as` is a word or nothing.
-  DEBIAN_FRONTEND=noninteractive $as apt-get update -qq &&
-    quietly $as env DEBIAN_FRONTEND=noninteractive apt-get "$2" -y -qq --no-remove --no-install-recommends "${@:3}"
+  when_apt_is_free "${apt[@]}" update -qq &&
+    when_apt_is_free quietly "${apt[@]}" "$2" -y -qq --no-remove --no-install-recommends "${@:3}"
+}
+
+# when_apt_is_free COMMAND...: repeats it while another program holds a lock. DPkg::Lock::Timeout would not cover the update's.
+when_apt_is_free() {
+  local errors holder said=''
+  until { errors=$("$@" 2>&1 >&3); } 3>&1; do
+    holder=$(grep -m1 'Could not get lock' <<<"$errors") || { echo "$errors" >&2 && return 1; }
+    [ "$said" = "$holder" ] || say "Waiting for apt. ${holder#E: }"
+    said=$holder
+    sleep 5
+  done
+  [ -z "$errors" ] || echo "$errors" >&2
 }
 
 # package_or_advice WHY HOW_LONG MAC_COMMAND PACKAGE...: apt's package, or what to do where there is no apt.

@@ -54,6 +54,20 @@ test("apt removes no conflicting package, and the error names the cause", async 
   assert.match(output, /remove is disabled[^]*could not install shellcheck/);
 });
 
+for (const [action, lock] of [["update", "/var/lib/apt/lists/lock"], ["install", "/var/lib/dpkg/lock-frontend"]]) {
+  test(`apt-get ${action} waits while another program holds ${lock}`, async (t) => {
+    const machine = withoutTarget(t);
+    machine.program("apt-get", `
+      if [ "$1" = ${action} ] && [ ! -e ~/released ]; then
+        echo "E: Could not get lock ${lock}. It is held by process 7 (unattended-upgr)" >&2; exit 100
+      fi
+      echo "$1" >>~/calls`);
+    const { status, output } = await machine.run("say() { echo $1; [[ $1 != Waiting* ]] || : >~/released; }; sleep() { :; }; need_shellcheck");
+    assert.deepEqual([status, machine.calls], [0, ["update", "install"]], output);
+    assert.match(output, /Waiting for apt.* process 7 \(unattended-upgr\)/);
+  });
+}
+
 test("a rustc that is not rustup's is named, with the remedy", async (t) => {
   for (const hasRustup of [true, false]) {
     const machine = withoutTarget(t);
