@@ -10,12 +10,10 @@ const encoded = encodeURIComponent(link);
 
 const same = (page) => page.locator(".arrived").getByText("This is a shared run. It is not saved yet.", { exact: true }).waitFor();
 
+// `opens_links_mangled_by_mail_and_chat_programs` in crates/run/src/share/link/tests.rs has the other forms.
 for (const [what, query] of Object.entries({
   "as it was made": `#${link}`,
   "encoded": `#${encoded}`,
-  "encoded twice": `#${encodeURIComponent(encoded)}`,
-  "with its hash encoded, too": `#%23${encoded}`,
-  "with the end of its sentence": `#${link}).`,
   "in other letters, with a space": `#RUN=${link.slice(4)}%20`,
   "with what follows readers, on both sides": `?utm_source=mail&fbclid=IwAR0#${link}&fbclid=IwAR0&utm_medium=chat`,
 })) {
