@@ -1,7 +1,7 @@
 # The latest release, and the step `semver`, which lists the changes since then that break a Rust program.
 # shellcheck shell=bash
 
-LATEST_RELEASE=ccff1316
+LATEST_RELEASE=ba8b77d9
 
 need_latest_release() {
   git cat-file -e "$LATEST_RELEASE^{commit}" 2>/dev/null ||
