@@ -85,14 +85,15 @@ need_cache() {
   rm -r "$probe"
 }
 
-# try_install NAME COMMAND...: runs an installation that is not essential. After a failure, it is skipped for a day, so that
-# commands do not keep waiting for a missing network.
-try_install() {
-  local failed=$CACHE/.failed-$1
-  [ -z "$(find "$failed" -mtime -1 2>/dev/null)" ] || return 1
-  (with_lock "$@") && return
-  : >"$failed"
-  return 1
+# try_download NAME VERSION PROGRAM: puts a tool that is not essential on the PATH. After a failure, its download is skipped for
+# a day, so that commands do not keep waiting for a missing network.
+try_download() {
+  local programs=$CACHE/$1-$2/bin failed=$CACHE/.failed-$1-$2
+  if [ ! -x "$programs/$3" ]; then
+    [ -n "$RELEASES" ] && [ -z "$(find "$failed" -mtime -1 2>/dev/null)" ] && (need_cache 2>/dev/null) || return 1
+    (with_lock "$1-$2" download_tool "$@") || { : >"$failed" && return 1; }
+  fi
+  PATH=$programs:$PATH
 }
 
 # with_lock NAME COMMAND...: runs it while no other ./dev of this user does the same thing.

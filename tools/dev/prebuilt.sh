@@ -18,7 +18,6 @@ archive_of() {
     binaryen-*-linux) machine=${machine/unknown-/} ;;
     binaryen-x86_64-*) machine=x86_64-macos ;;
     binaryen-*) machine=arm64-macos ;;
-    trunk-*-linux) machine=$machine-gnu ;;
     *-linux) machine=$machine-musl ;;
   esac
   case $1 in

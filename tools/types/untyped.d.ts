@@ -1,4 +1,4 @@
-// The parts that tools/docs/film.mjs uses of two packages that have no types.
+// The parts that tools/docs/film.mjs uses of a package that has no types.
 
 declare module "gifenc" {
   type Palette = number[][];
@@ -13,8 +13,4 @@ declare module "gifenc" {
     applyPalette(rgba: Uint8Array, palette: Palette): Uint8Array;
   };
   export default gifenc;
-}
-
-declare module "pngjs" {
-  export const PNG: { sync: { read(file: Uint8Array): { data: Uint8Array } } };
 }

@@ -41,7 +41,14 @@ test("without the release, conda-forge's build is installed once", async (t) => 
   assert.match(machine.calls.join("\n"), new RegExp(`^conda create .* binaryen==${VERSION}$`));
 });
 
-test("npm's is the fallback, and no other version is used", async (t) => {
+test("an older native build is used while the latest cannot be downloaded", async (t) => {
+  const machine = new Machine(t);
+  addConda(machine, (await machine.run("echo $FALLBACK_BINARYEN_VERSION")).last);
+  assert.equal(await chosen(machine), "conda");
+  assert.match(machine.calls[0], new RegExp(`binaryen==${VERSION}$`));
+});
+
+test("npm's is the last resort, and no other version is used", async (t) => {
   const machine = new Machine(t);
   machine.program("wasm-opt", `echo wasm-opt version ${VERSION + 1} installed`);
   addConda(machine, VERSION + 1);
