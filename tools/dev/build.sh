@@ -47,11 +47,11 @@ build_package() {
   local package programs binding status=0
   package=$(target_folder)/api/raftglass
   programs=$(target_folder)/$WASM/wasm-release
-  fetch_crates && cargo rustc "${SMALL_BUILD[@]}" --lib --crate-type cdylib --features api || return
+  fetch_crates && cargo rustc "${SMALL_BUILD[@]}" --lib --crate-type cdylib --features api,page_dependencies || return
   # Linking the CLI's module uses one core, so the API's module is optimized meanwhile.
   node tools/site/api.mjs "$programs/raftglass.wasm" "$package" &
   binding=$!
-  cargo build "${SMALL_BUILD[@]}" --bin npm_cli --features npm_cli || status=$?
+  cargo build "${SMALL_BUILD[@]}" --bin npm_cli --features npm_cli,page_dependencies || status=$?
   wait "$binding" && [ "$status" -eq 0 ] && mkdir -p dist/examples &&
     node tools/site/api.mjs --cli "$programs/npm_cli.wasm" "$package" &&
     node tools/site/licences.mjs api,npm_cli "$package/LICENSES.txt" &&
