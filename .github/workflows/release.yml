@@ -37,7 +37,7 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/toolchains
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: ~/.cache/raftglass
           key: tools-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'tools/package.json', 'Cargo.lock') }}

@@ -10,6 +10,6 @@ runs:
         version=$(sed -n 's/^rust-version = "\(.*\)".*/\1/p' Cargo.toml)
         rustup toolchain install "$version" --profile minimal --component rustfmt,clippy --target wasm32-unknown-unknown --no-self-update
         echo "RUSTUP_TOOLCHAIN=$version" >>"$GITHUB_ENV"
-    - uses: actions/setup-node@v6
+    - uses: actions/setup-node@v7
       with:
         node-version: 26
