@@ -13,12 +13,12 @@ concurrency:
   group: page
 
 jobs:
-  # The quick round and the functional page tests run in parallel with the build. If they fail, the site is not published.
+  # The checks of a pull request run in parallel with the build. If they fail, the site is not published.
   test:
     if: vars.RAFTGLASS_TESTS == 'true'
     uses: ./.github/workflows/test.yml
     with:
-      round: site
+      round: ci
     permissions:
       contents: read
 
@@ -32,7 +32,7 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/toolchains
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: ~/.cache/raftglass
           key: tools-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'tools/package.json', 'Cargo.lock') }}

@@ -1,4 +1,5 @@
-# Runs the quick test round on pull requests, and the long one on demand. The other workflows call this one with a round.
+# Runs the checks of `.ci/run` and all page tests on pull requests, and the long round on demand. The other workflows call this
+# one with a round.
 name: Test
 
 on:
@@ -7,7 +8,7 @@ on:
   workflow_call:
     inputs:
       round:
-        description: quick, site (the quick round and all page tests) or long
+        description: ci or long
         type: string
         required: true
 
@@ -22,11 +23,29 @@ jobs:
   test:
     # This image has rustup, Go, Java, and a Firefox that is not a snap. ./dev installs the rest.
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ (inputs.round == 'quick' || github.event_name == 'pull_request') && 90 || 180 }}
+    name: ${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # The arguments of `./dev test` in each round. tests/tools/setup/rounds.test.mjs checks that they are complete.
+        include:
+          - part: wasm
+            ci: ""
+            long: digest chromium wasm-pack app firefox bare trunk
+          - part: rust
+            ci: --rest format lint clippy clippy-wasm native hook setup
+            long: format lint lock-files clippy docs clippy-wasm docs-wasm native hook setup services semver
+          - part: page
+            ci: page
+            long: page
+          - part: site
+            ci: --rest build digest size api released
+            long: size api examples packed released in-firefox in-webkit install
+    timeout-minutes: 120
     permissions:
       contents: read
     env:
-      ROUND: ${{ inputs.round || github.event_name == 'pull_request' && 'quick' || 'long' }}
+      ROUND: ${{ inputs.round || github.event_name == 'pull_request' && 'ci' || 'long' }}
       # Incremental compilation only costs time and disk space in a clean checkout.
       CARGO_INCREMENTAL: 0
     steps:
@@ -36,33 +55,28 @@ jobs:
           # The long round builds the latest release from its commit.
           fetch-depth: 0
       - uses: ./.github/actions/toolchains
-      # A cache entry is immutable, and the long round needs more tools than the quick one or page.yml, so each has its own key.
+      # A cache entry is immutable, and the parts and rounds need different tools, so each has its own key.
       # A new pull request starts from the entry of a run on `main`, if there is one.
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: ~/.cache/raftglass
-          key: test-tools-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'tools/package.json', 'Cargo.lock') }}-${{ env.ROUND }}
-          restore-keys: test-tools-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'tools/package.json', 'Cargo.lock') }}-
+          key: test-tools-${{ matrix.part }}-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'tools/package.json', 'Cargo.lock') }}-${{ env.ROUND }}
+          restore-keys: test-tools-${{ matrix.part }}-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'tools/package.json', 'Cargo.lock') }}-
       # Caches the compiled dependencies. A pull request only reads the entry of its base branch, so that it evicts no other.
       - uses: Swatinem/rust-cache@v2
         with:
-          shared-key: test
+          shared-key: test-${{ matrix.part }}
           save-if: ${{ github.event_name != 'pull_request' }}
       - name: Select the browser of the reference pictures
         run: echo "RAFTGLASS_CHROME_VERSION=$(cat tests/page/common/looks/chromium.txt)" >>"$GITHUB_ENV"
-      - if: env.ROUND != 'long'
-        run: .ci/run
-      - if: env.ROUND == 'site'
-        run: ./dev test page
+      - run: ./dev test ${{ matrix[env.ROUND] }}
         env:
-          # A changed look does not keep the site from being published. The long round enforces the references.
-          RAFTGLASS_SCREENSHOTS: "off"
-      - if: env.ROUND == 'long'
-        run: ./dev test --all
+          # A changed look blocks neither a pull request nor the site. The long round enforces the references.
+          RAFTGLASS_SCREENSHOTS: ${{ env.ROUND == 'ci' && 'off' || 'on' }}
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: test-logs-${{ github.run_attempt }}
+          name: test-logs-${{ matrix.part }}-${{ github.run_attempt }}
           path: |
             target/test-logs
             test-results

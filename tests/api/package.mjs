@@ -3,7 +3,7 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
-/** The folder of the package. The quick round names an unoptimized one. */
+/** The folder of the package. `./dev test --rest` names an unoptimized one. */
 export const PACKAGE = process.env.RAFTGLASS_API ?? fileURLToPath(new URL("../../dist/api/", import.meta.url));
 
 export const { Cluster, checkResult, readTrace, searchRuns } = await import(pathToFileURL(`${PACKAGE}/node.js`).href);

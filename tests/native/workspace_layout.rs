@@ -67,10 +67,6 @@ fn page_tests_are_in_feature_folders() {
         let has_feature = PAGE_PARTS.iter().any(|part| test.starts_with(page.join(part)));
         assert!(has_feature, "move {} into one of {PAGE_PARTS:?}", test.display());
     }
-    for line in include_str!("../page/slow.txt").lines() {
-        let (slow, _reason) = line.split_once(' ').expect("each file in tests/page/slow.txt has its reason");
-        assert!(tests.contains(&page.join(slow)), "tests/page/slow.txt lists {slow}, which does not exist");
-    }
 }
 
 /// The parts of the web app. Each may import only from those after it.

@@ -23,11 +23,11 @@ pub fn count(default: u64) -> u64 {
     env_number("RAFTGLASS_SEEDS").unwrap_or(default)
 }
 
-/// Returns whether the current test runs only a sample of its seeds, because the step `sweeps` runs them all.
+/// Returns whether the current test runs only a sample of its seeds. `./dev` names such tests in
+/// `RAFTGLASS_SAMPLE`, from `tests/native/slow.txt`.
 pub fn is_sample() -> bool {
-    let line = format!("{} sample", thread::current().name().unwrap_or_default());
-    env::var_os("RAFTGLASS_SAMPLE").is_some()
-        && include_str!("../native/sweeps.txt").lines().any(|listed| listed == line)
+    let thread = thread::current();
+    env::var("RAFTGLASS_SAMPLE").is_ok_and(|tests| tests.lines().any(|test| Some(test) == thread.name()))
 }
 
 /// Returns the first tenth of `seeds` if the test [is a sample](is_sample), and otherwise all of them.

@@ -1,7 +1,7 @@
 // Makes the JavaScript API's package: `node tools/site/api.mjs PROGRAM FOLDER`, where PROGRAM is the library as cargo has built
 // it for wasm32 with the feature `api`. FOLDER is then an npm package, and an ES module for browsers as it stands.
 // `node tools/site/api.mjs --cli PROGRAM FOLDER` then adds the program `npm_cli`, with the page of dist/ if one is there.
-// `node tools/site/api.mjs --test PROGRAM FOLDER` writes only the unoptimized API, for the quick test round.
+// `node tools/site/api.mjs --test PROGRAM FOLDER` writes only the unoptimized API, for `./dev test --rest`.
 
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";

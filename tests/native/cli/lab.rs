@@ -52,7 +52,7 @@ fn a_correct_raft_passes_mits_short_tests() {
 
 #[test]
 #[ignore = "needs Python, and is slow"]
-fn slow_a_correct_raft_passes_all_tests() {
+fn a_correct_raft_passes_all_tests() {
     let printed = lab(&[], RAFT);
     assert!(printed.output.ends_with("\n22 of 22 tests passed\n"), "{printed:?}");
     assert_eq!(
@@ -73,7 +73,7 @@ fn skips_restart_tests_for_program_without_disk() {
 
 #[test]
 #[ignore = "needs Python, and is slow"]
-fn slow_default_run_passes_without_a_disk() {
+fn default_run_passes_without_a_disk() {
     let printed = lab(&[], &without_disk());
     assert!(printed.output.contains("no server was restarted"), "{printed:?}");
     assert!(printed.output.contains(" tests passed, 6 skipped\n"), "{printed:?}");

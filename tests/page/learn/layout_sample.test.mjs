@@ -1,4 +1,4 @@
-// A sample of layout_walk.test.mjs, for the quick round.
+// A sample of layout_walk.test.mjs, for CI.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

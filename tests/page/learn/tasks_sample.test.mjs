@@ -1,4 +1,4 @@
-// One pair of tasks, for the quick round. tasks.test.mjs has all pairs.
+// One pair of tasks, for CI. tasks.test.mjs has all pairs.
 
 import { test } from "node:test";
 import { TASKS, checkPair, openOwnRun } from "../harness/tasks.mjs";

@@ -8,7 +8,7 @@ import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
-const BASIC = "awk bash cat chmod cksum cmp cp curl cut dirname env find grep gzip head ln mkdir mktemp mv paste rm sed sha256sum shasum sleep sort tail tar tee tr uname";
+const BASIC = "awk bash cat chmod cksum cmp cp curl cut dirname env find grep gzip head ln mkdir mktemp mv paste rm sed sha256sum shasum sleep sort tail tar tee tr uname xargs";
 const BASIC_PATHS = execFileSync("bash", ["-c", `type -P ${BASIC} || true`], { encoding: "utf8" }).trim().split("\n");
 const SOURCES = "say progress network prebuilt cache packages setup npm browsers build steps times hook suites";
 

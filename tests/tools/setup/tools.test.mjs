@@ -53,6 +53,21 @@ test("a tool is compiled quietly if conda-forge is unavailable, lacks it, or has
   }
 });
 
+test("an older trunk is used only if it saves compiling, and never to test plain trunk", async (t) => {
+  const versions = "TRUNK_VERSION=1.2.3 FALLBACK_TRUNK_VERSION=1.2.2";
+  for (const [inConda, need, expected] of [
+    ["1.2.3", "need_trunk", "1.2.3 conda"],
+    ["1.2.2", "need_trunk", "1.2.2 conda"],
+    ["1.2.1", "need_trunk", "1.2.3 compiled"],
+    ["1.2.2", "need_trunk; need_node_modules() { :; }; need_wasm_bindgen() { :; }; set_up_trunk", "1.2.3 compiled"],
+  ]) {
+    const machine = machineWith(t);
+    machine.program("conda", installer("--prefix", `${inConda} conda`));
+    const { last } = await machine.run(`${versions}; ${need}; trunk --version`, { RAFTGLASS_RELEASES: pathToFileURL(machine.home).href });
+    assert.equal(last, `trunk ${expected}`);
+  }
+});
+
 test("an empty RAFTGLASS_RELEASES compiles the tool", async (t) => {
   assert.equal((await install(machineWith(t, "conda"), "")).last, "trunk 1.2.3 compiled");
 });

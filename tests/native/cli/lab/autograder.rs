@@ -165,7 +165,7 @@ fn gradescope_setup_replaces_an_old_node_by_a_verified_download() {
 
 #[test]
 #[ignore = "needs Python, Node, Go and Java, and is slow"]
-fn slow_gradescope_setup_starts_each_skeleton() {
+fn gradescope_setup_starts_each_skeleton() {
     let (status, output) = set_up(&grader_in("source"), "python javascript go rust java", "");
     assert_eq!((status, output.matches(" skeleton runs.\n").count()), (Some(0), 5), "{output}");
 }

@@ -59,7 +59,7 @@ fn an_unused_majority_is_named_after_an_earlier_leader() {
 
 #[test]
 #[ignore = "needs Python, and is slow"]
-fn slow_a_bug_behind_a_batch_of_known_entries_is_found() {
+fn a_bug_behind_a_batch_of_known_entries_is_found() {
     let batches = with_bug("self.log[previous + 1:]", "self.log[previous + 1:previous + 65]")
         .replace("self.next_index[peer] = len(self.log)", "self.next_index[peer] += len(entries)");
     output_with(&["safety"], &batches, &["1 of 1 tests passed"]);
@@ -71,7 +71,7 @@ fn slow_a_bug_behind_a_batch_of_known_entries_is_found() {
 
 #[test]
 #[ignore = "needs Python, and waits for the limit of 15 seconds"]
-fn slow_a_late_start_is_not_judged() {
+fn a_late_start_is_not_judged() {
     let program =
         RAFT.replace("raft = Raft(event)", "raft = Raft(event) if event['id'] < 3 else sys.stdin.read()");
     let printed = lab(&["BasicAgree"], &program);

@@ -82,7 +82,7 @@ fn a_run_of_all_tests_stops_after_a_part_that_fails_in_one_way() {
 
 #[test]
 #[ignore = "needs Python, and is slow"]
-fn slow_it_stops_after_a_later_part_too() {
+fn it_stops_after_a_later_part_too() {
     let printed = lab(&[], &applies_whole_entry());
     let end =
         format!("\n3 of 13 tests passed\nStopped, because every test of 3B {STOPPED}persistence safety\n");
@@ -91,7 +91,7 @@ fn slow_it_stops_after_a_later_part_too() {
 
 #[test]
 #[ignore = "needs Python, and is slow"]
-fn slow_json_and_named_parts_run_everything() {
+fn json_and_named_parts_run_everything() {
     let json: Value = serde_json::from_str(&lab(&["--json"], SKELETON).output).expect("JSON");
     assert_eq!(json["tests"].as_array().map(Vec::len), Some(22));
     let printed = lab(&["elections", "agreement"], SKELETON);

@@ -52,7 +52,7 @@ fn hint_names_what_the_answers_show() {
 
 #[test]
 #[ignore = "needs Python"]
-fn slow_backtracking_by_one_entry_is_named() {
+fn backtracking_by_one_entry_is_named() {
     let printed = lab(&["Figure8Unreliable"], &with_bug("while next_index > 1 and", "while False and"));
     assert!(printed.output.contains("by only one entry"), "{printed:?}");
 }

@@ -26,7 +26,7 @@ fn every_fourth_bug_is_found_and_described() {
 
 #[test]
 #[ignore = "needs Python, and is slow"]
-fn slow_the_other_bugs_are_found_and_described() {
+fn the_other_bugs_are_found_and_described() {
     check_bugs(|index| index % 4 != 0);
 }
 

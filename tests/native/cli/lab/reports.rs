@@ -202,7 +202,7 @@ fn a_stall_is_explained_from_the_leader_with_the_highest_term() {
 
 #[test]
 #[ignore = "needs Python, and is slow"]
-fn slow_a_long_uncommitted_tail_is_built() {
+fn a_long_uncommitted_tail_is_built() {
     let printed = lab(&["safety"], &keeps_tail(30));
     assert!(
         printed.output.contains("applied no new command") && printed.output.contains("gets the commands"),

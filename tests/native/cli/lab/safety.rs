@@ -70,7 +70,7 @@ fn cluster_of_one_runs_on_request() {
 
 #[test]
 #[ignore = "needs Python, and is slow"]
-fn slow_failure_that_needs_a_duplicate_fails_by_default() {
+fn failure_that_needs_a_duplicate_fails_by_default() {
     let program =
         with_bug("self.votes = {self.id}", "self.votes = [self.id]").replace("votes.add", "votes.append");
     let printed = lab(&[], &program);
@@ -83,7 +83,7 @@ fn slow_failure_that_needs_a_duplicate_fails_by_default() {
 
 #[test]
 #[ignore = "needs Python, and is slow"]
-fn slow_command_for_mits_tests_omits_those_that_need_a_disk() {
+fn command_for_mits_tests_omits_those_that_need_a_disk() {
     let program = without_disk()
         .replace("self.votes = {self.id}", "self.votes = [self.id]")
         .replace("votes.add", "votes.append");
@@ -94,7 +94,7 @@ fn slow_command_for_mits_tests_omits_those_that_need_a_disk() {
 
 #[test]
 #[ignore = "needs Python, and is slow"]
-fn slow_exception_on_a_duplicate_cites_no_section() {
+fn exception_on_a_duplicate_cites_no_section() {
     let program = with_bug("self.votes.add(", "assert peer not in self.votes; self.votes.add(");
     let printed = lab(&["safety"], &program);
     assert!(printed.output.contains("hint: this run has a message that arrives twice"), "{printed:?}");
@@ -103,7 +103,7 @@ fn slow_exception_on_a_duplicate_cites_no_section() {
 
 #[test]
 #[ignore = "needs Python, and is slow"]
-fn slow_part_with_some_unjudged_schedules_is_not_judged() {
+fn part_with_some_unjudged_schedules_is_not_judged() {
     // Only clusters of two servers have requests that cannot be read.
     let program = with_bug(
         "    sys.stdout.write(json.dumps(raft.handle(event)) + \"\\n\")\n",

@@ -49,7 +49,7 @@ fn the_first_finding_names_the_rule_the_handler_and_the_lesson() {
 
 #[test]
 #[ignore = "needs Node, and is slow"]
-fn slow_the_earlier_tests_are_plain_green() {
+fn the_earlier_tests_are_plain_green() {
     check_each(|mistake, folder| {
         let earlier =
             Vec::from_iter(ALL.iter().map(|test| test.name).take_while(|name| mistake["test"] != *name));
