@@ -1,5 +1,5 @@
-# Runs `./dev test` on macOS: on demand, on pull requests, and on pushes if the repository variable RAFTGLASS_TESTS is `true`.
-# No other workflow waits for it.
+# Runs `./dev test` and CI's other native tests on macOS: on demand, on pull requests, and on pushes if the repository variable
+# RAFTGLASS_TESTS is `true`. No other workflow waits for it.
 name: macOS
 
 on:
@@ -29,7 +29,7 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/toolchains
       - name: Test with the system's bash, and with Terminal's limit of open files
-        run: ulimit -S -n 256 && /bin/bash dev test
+        run: ulimit -S -n 256 && /bin/bash dev test && /bin/bash dev test --rest native
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
