@@ -68,6 +68,16 @@ test("an older trunk is used only if it saves compiling, and never to test plain
   }
 });
 
+test("an older wasm-pack is used, with a message, only if the latest cannot be compiled", async (t) => {
+  for (const [cargo, expected] of [[installer("--root", "1.2.3 compiled"), "1.2.3 compiled"], ["exit 101", "1.2.2 conda"]]) {
+    const machine = new Machine(t);
+    machine.program("cargo", cargo.replaceAll("trunk", "wasm-pack"));
+    machine.program("conda", installer("--prefix", "1.2.2 conda").replaceAll("trunk", "wasm-pack"));
+    const { last, output } = await machine.run("WASM_PACK_VERSION=1.2.3 FALLBACK_WASM_PACK_VERSION=1.2.2; need_wasm_pack; wasm-pack --version");
+    assert.deepEqual([last, output.includes("Using wasm-pack 1.2.2 instead")], [`wasm-pack ${expected}`, expected.endsWith("conda")]);
+  }
+});
+
 test("an empty RAFTGLASS_RELEASES compiles the tool", async (t) => {
   assert.equal((await install(machineWith(t, "conda"), "")).last, "trunk 1.2.3 compiled");
 });
