@@ -63,7 +63,7 @@ async function emitProgram() {
   const program = join(process.env.CARGO_TARGET_DIR ?? "target", "wasm32-unknown-unknown/wasm-release/raftglass.wasm");
   const [glue] = matching(/^raftglass(-\w+)?\.js$/);
   const isSplit = read(site, glue).includes("__wasm_split");
-  if (isSplit) await split(site, program);
+  if (isSplit) await split(site, program, glue);
   for (const name of matching(/^[^/]+\.wasm$/)) await emit(name, name.endsWith("_bg.wasm") ? { entryNames: "raftglass-[hash]_bg" } : {});
   fs.writeFileSync(join(site, glue), withFinalPaths(read(site, glue)));
   await emit(glue, { entryNames: "raftglass-[hash]", logOverride: { "duplicate-object-key": "silent" } });

@@ -49,7 +49,8 @@ function fetchAnyType(link) {
   return `${compiling.replaceAll("WebAssembly.instantiateStreaming(src, ", "WebAssembly.instantiate(await src, ")}\n${compile}`;
 }
 
-export async function split(site, program) {
+/** `glue` is the name of trunk's JavaScript file, whose hash need not be that of its program. */
+export async function split(site, program, glue) {
   const folder = await fs.mkdtemp(join(site, "split-"));
   const placed = (await fs.readdir(site)).find((file) => file.endsWith("_bg.wasm"));
   if (!placed) throw new Error(`${site} holds no program: was the page built?`);
@@ -69,7 +70,7 @@ export async function split(site, program) {
   await fs.writeFile(join(bound, LINK), link);
   for (const part of parts) await optimize(join(folder, part), join(site, part));
   await build({
-    entryPoints: [join(bound, `${stem}.js`)], outfile: join(site, `${stem}.js`), allowOverwrite: true,
+    entryPoints: [join(bound, `${stem}.js`)], outfile: join(site, glue), allowOverwrite: true,
     bundle: true, format: "esm", legalComments: "none", logLevel: "warning",
     // The glue names the same module once for each part.
     logOverride: { "duplicate-object-key": "silent" },
