@@ -68,7 +68,7 @@ build_site() {
   if [ -f "$stamp" ] && [ "$(cat "$stamp")" = "$inputs $(node tools/site/fingerprint.mjs "$site")" ]; then return; fi
   # With the same features, the three programs share every crate, and trunk finds the page compiled.
   fetch_crates && cargo build "${SMALL_BUILD[@]}" --features "$features" --bin raftglass --bin still --bin learn_pages &&
-    "${TRUNK[@]}" build --release --features "$features" --dist "$site" &&
+    "${TRUNK[@]}" build --release --features "$features" --dist "$site" && rm -f "$site/.trunk-lock" &&
     node tools/site/still.mjs "$programs/still.wasm" "$site/still.wasm" &&
     add_static_pages "$programs/learn_pages.wasm" "$site" &&
     node tools/site/finish.mjs "$site" manifest &&
